@@ -1,6 +1,8 @@
 package health.countersign.gateway;
 
 import health.countersign.domain.OrganizationId;
+import health.countersign.domain.Participant;
+import health.countersign.domain.SiteId;
 import health.countersign.gateway.cda.CdaSettings;
 import health.countersign.gateway.delivery.DeliverySettings;
 import health.countersign.gateway.hl7v2.EndpointSettings;
@@ -17,6 +19,7 @@ import health.countersign.platform.settings.Inline;
 import java.net.URI;
 import java.util.Collections;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -34,7 +37,7 @@ public record GatewaySettings(
         @Inline ProcessSettings process,
         HttpSettings http,
         AuthSettings auth,
-        OrganizationId organization,
+        @Inline Owner owner,
         URI service,
         JournalSettings journal,
         DeliverySettings delivery,
@@ -44,6 +47,17 @@ public record GatewaySettings(
         Map<String, FeedSettings> feeds,
         SubscriptionSettings subscriptions)
         implements ProgramSettings {
+
+    /**
+     * The owner of the gateway's messages.
+     *
+     * @param site the name of the one site that the gateway serves, instead of the organization itself
+     */
+    public record Owner(OrganizationId organization, Optional<String> site) {
+        Participant participant() {
+            return new Participant(organization, site.map(name -> new SiteId(organization, name)));
+        }
+    }
 
     public GatewaySettings {
         mllp = Map.copyOf(mllp);
@@ -59,6 +73,10 @@ public record GatewaySettings(
             throw new IllegalArgumentException(
                     "must not use the name '" + PayerResponseHandler.NAME + "' in 'mllp' or 'feeds' of a payer");
         }
+        if (owner.participant().site().isPresent()
+                && (x12.isPayer() || subscriptions.events().isPresent())) {
+            throw new IllegalArgumentException("must not combine 'site' with 'subscriptions.events' or a payer's role");
+        }
         if (auth.outbound().isEmpty()) {
             throw new IllegalArgumentException(
                     "must include 'auth.outbound', so that the gateway can get tokens for the"
@@ -67,5 +85,14 @@ public record GatewaySettings(
         if (service.getHost() == null || !Set.of("http", "https").contains(String.valueOf(service.getScheme()))) {
             throw new IllegalArgumentException("must specify an http or https URL for 'service'");
         }
+    }
+
+    /** Returns the site or the organization whose systems use this gateway. */
+    public Participant participant() {
+        return owner.participant();
+    }
+
+    public OrganizationId organization() {
+        return owner.organization();
     }
 }

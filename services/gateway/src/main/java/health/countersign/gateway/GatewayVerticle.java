@@ -20,7 +20,9 @@ import health.countersign.gateway.hl7v2.feed.OutboundFeed;
 import health.countersign.gateway.http.GatewayAddressFile;
 import health.countersign.gateway.http.MessagesApi;
 import health.countersign.gateway.http.SecurityApi;
+import health.countersign.gateway.http.SiteAccessHandler;
 import health.countersign.gateway.journal.Journal;
+import health.countersign.gateway.journal.JournalOwnerCheck;
 import health.countersign.gateway.subscription.SubscriptionModule;
 import health.countersign.gateway.subscription.SubscriptionProblems;
 import health.countersign.gateway.x12.WatchedFolder;
@@ -80,14 +82,16 @@ public final class GatewayVerticle extends VerticleBase {
         return Authenticator.open(
                         vertx, settings.auth().withDefaultOrganization(settings.organization()), platform.clock())
                 .compose(authenticator -> Journal.open(vertx, settings.journal(), platform.clock())
-                        .compose(journal -> start(journal, authenticator)))
+                        .onSuccess(journal -> stopActions.push(journal::close))
+                        .compose(journal -> new JournalOwnerCheck(journal)
+                                .require(settings.participant())
+                                .compose(_ -> start(journal, authenticator))))
                 .recover(failure -> stop().transform(stopped -> Future.failedFuture(failure)));
     }
 
     private Future<Void> start(Journal journal, Authenticator authenticator) {
         Tracer tracer = platform.tracer(settings, settings.organization() + "-gateway");
         stopActions.push(() -> tracer.close(context));
-        stopActions.push(journal::close);
         MemberServiceConnection service = connect(tracer);
         stopActions.push(service::close);
         List<MessageFormatHandler> formats = new ArrayList<>();
@@ -130,6 +134,7 @@ public final class GatewayVerticle extends VerticleBase {
                 () -> Future.succeededFuture(List.of()));
         RequestSpan.mount(router, tracer);
         router.route("/v1/*").handler(new BearerAuthHandler(authenticator));
+        settings.participant().site().ifPresent(site -> router.route("/v1/*").handler(new SiteAccessHandler(site)));
         router.route("/fhir/*").handler(new BearerAuthHandler(authenticator));
         new SecurityApi(settings.organization(), settings.mllp(), settings.feeds()).mount(router);
         return router;
@@ -158,7 +163,7 @@ public final class GatewayVerticle extends VerticleBase {
     private MemberServiceConnection connect(Tracer tracer) {
         MemberServiceConnection.Target target = new MemberServiceConnection.Target(
                 settings.service(),
-                settings.organization(),
+                settings.participant(),
                 settings.auth().outbound().orElseThrow());
         return new MemberServiceConnection(vertx, target, settings.delivery(), platform.clock(), tracer);
     }
@@ -169,7 +174,7 @@ public final class GatewayVerticle extends VerticleBase {
         if (settings.mllp().containsKey(name) || settings.feeds().containsKey(name)) {
             LOG.atWarn().log("CDA documents are not accepted, because an MLLP endpoint or a feed is named 'cda'");
         } else {
-            formats.add(new CdaDocumentHandler(vertx, settings.cda(), settings.organization()));
+            formats.add(new CdaDocumentHandler(vertx, settings.cda(), settings.participant()));
         }
         new DocumentsApi(settings.organization(), receiver).mount(router);
     }
@@ -186,7 +191,7 @@ public final class GatewayVerticle extends VerticleBase {
         List<Future<?>> endpoints = new ArrayList<>();
         settings.mllp().forEach((name, endpoint) -> {
             Hl7MessageHandler format =
-                    new Hl7MessageHandler(vertx, name, endpoint, settings.organization(), platform.clock());
+                    new Hl7MessageHandler(vertx, name, endpoint, settings.participant(), platform.clock());
             formats.add(format);
             endpoint.applicationAcks().ifPresent(address -> {
                 MllpSender acks = new MllpSender(vertx, ApplicationAcknowledger.format(name), address);
@@ -229,6 +234,7 @@ public final class GatewayVerticle extends VerticleBase {
         return new FollowerContext(
                 vertx,
                 settings.organization(),
+                settings.participant().site(),
                 settings.auth().outbound().orElseThrow(),
                 platform.clock(),
                 service,

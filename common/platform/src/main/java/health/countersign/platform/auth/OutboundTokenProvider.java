@@ -1,6 +1,8 @@
 package health.countersign.platform.auth;
 
 import health.countersign.domain.OrganizationId;
+import health.countersign.domain.Participant;
+import health.countersign.domain.SiteId;
 import health.countersign.json.JsonLimits;
 import health.countersign.json.MalformedJsonException;
 import health.countersign.json.StrictJson;
@@ -42,7 +44,7 @@ public final class OutboundTokenProvider {
 
     private final Vertx vertx;
     private final Optional<MemberUrlAndTokenKeyRegistry> endpoints;
-    private final OrganizationId self;
+    private final Participant self;
     private final PeerServiceCallSettings settings;
     private final InstantSource clock;
     private final String scope;
@@ -68,7 +70,7 @@ public final class OutboundTokenProvider {
                 vertx,
                 outbound.settings(),
                 Optional.of(outbound.endpoints()),
-                outbound.endpoints().self(),
+                Participant.of(outbound.endpoints().self()),
                 outbound.clock(),
                 scope);
     }
@@ -79,6 +81,12 @@ public final class OutboundTokenProvider {
      */
     public OutboundTokenProvider(
             Vertx vertx, PeerServiceCallSettings settings, OrganizationId self, InstantSource clock, String scope) {
+        this(vertx, settings, Participant.of(self), clock, scope);
+    }
+
+    /** Creates a token provider for a program that calls its own organization's service, possibly for one site. */
+    public OutboundTokenProvider(
+            Vertx vertx, PeerServiceCallSettings settings, Participant self, InstantSource clock, String scope) {
         this(vertx, settings, Optional.empty(), self, clock, scope);
     }
 
@@ -86,7 +94,7 @@ public final class OutboundTokenProvider {
             Vertx vertx,
             PeerServiceCallSettings settings,
             Optional<MemberUrlAndTokenKeyRegistry> endpoints,
-            OrganizationId self,
+            Participant self,
             InstantSource clock,
             String scope) {
         this.vertx = vertx;
@@ -140,7 +148,11 @@ public final class OutboundTokenProvider {
         if (!Files.exists(local.key())) {
             throw new IOException("the issuer key file " + local.key() + " does not exist");
         }
-        return issuer(local).issue(audience, self, self + "-service", Set.of(scope));
+        return issuer(local)
+                .withUserClaims(self.site()
+                        .map(site -> Map.of(SiteScopes.CLAIM, site.name()))
+                        .orElse(Map.of()))
+                .issue(audience, self.member(), self.member() + "-service", Set.of(scope));
     }
 
     /**
@@ -152,7 +164,7 @@ public final class OutboundTokenProvider {
      */
     private LocalTokenIssuer issuer(PeerServiceCallSettings.Local local) throws IOException {
         Set<String> keyIds = endpoints
-                .flatMap(members -> members.tokenKeys(self))
+                .flatMap(members -> members.tokenKeys(self.member()))
                 .map(Map::keySet)
                 .orElse(Set.of());
         for (Path file : keyIds.isEmpty() ? List.<Path>of() : rotatedKeyFiles(local.key())) {
@@ -198,6 +210,10 @@ public final class OutboundTokenProvider {
         try {
             if (StrictJson.read(reply.body().getBytes(), LIMITS) instanceof Map<?, ?> body
                     && body.get("access_token") instanceof String token) {
+                if (!self.site().stream().allMatch(site -> namesSite(token, site))) {
+                    return Future.failedFuture("the identity provider's token lacks the claim %s for the site %s"
+                            .formatted(SiteScopes.CLAIM, self));
+                }
                 Duration lifetime =
                         body.get("expires_in") instanceof Long seconds ? Duration.ofSeconds(seconds) : DEFAULT_LIFETIME;
                 cacheToken(service, token, lifetime);
@@ -207,6 +223,15 @@ public final class OutboundTokenProvider {
             return Future.failedFuture(e);
         }
         return Future.failedFuture("the identity provider's response contains no access token");
+    }
+
+    /** With the wrong client, a site's program would read and write as the host or as another site. */
+    private static boolean namesSite(String token, SiteId site) {
+        try {
+            return UnverifiedJwt.parse(token).singleValue(SiteScopes.CLAIM).equals(Optional.of(site.name()));
+        } catch (TokenException _) {
+            return false;
+        }
     }
 
     /** Returns the error code and description (RFC 6749, 5.2), or an empty string if the response has neither. */

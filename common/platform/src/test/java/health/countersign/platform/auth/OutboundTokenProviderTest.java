@@ -9,13 +9,17 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import health.countersign.domain.OrganizationId;
+import health.countersign.domain.Participant;
 import health.countersign.platform.auth.PeerServiceCallSettings.Oauth;
 import health.countersign.platform.settings.Settings;
+import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.json.JsonObject;
+import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -24,10 +28,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.slf4j.LoggerFactory;
 
 class OutboundTokenProviderTest {
@@ -54,20 +61,23 @@ class OutboundTokenProviderTest {
         tokens = tokens(Map.of());
     }
 
-    private OutboundTokenProvider tokens(Map<String, ?> moreSettings) {
+    private PeerServiceCallSettings settings(Map<String, ?> moreSettings) {
         URI uri = URI.create("http://127.0.0.1:%d/token".formatted(provider.actualPort()));
         Map<String, Object> oauth = new HashMap<>(moreSettings);
         oauth.putAll(Map.of("token-uri", uri.toString(), "client-id", "billing", "client-secret", "a:b c"));
-        PeerServiceCallSettings settings = new PeerServiceCallSettings(
+        return new PeerServiceCallSettings(
                 Map.of("hospital-a", URI.create("https://hospital-a.example")),
                 Optional.empty(),
                 Optional.of(Settings.of(Oauth.class, oauth)),
                 Optional.empty(),
                 Duration.ofSeconds(3));
+    }
+
+    private OutboundTokenProvider tokens(Map<String, ?> moreSettings) {
         MemberUrlAndTokenKeyRegistry endpoints =
                 new MemberUrlAndTokenKeyRegistry(BILLING, () -> SampleEpochs.first(BILLING.value(), HOSPITAL.value()));
         return new OutboundTokenProvider(
-                vertx, new PeerServiceCallDependencies(settings, endpoints, now::get), "citations:read");
+                vertx, new PeerServiceCallDependencies(settings(moreSettings), endpoints, now::get), "citations:read");
     }
 
     private void respond(HttpServerRequest request) {
@@ -169,5 +179,23 @@ class OutboundTokenProviderTest {
         status = 200;
 
         assertThat(tokens.tokenFor(HOSPITAL).await()).isEqualTo("token-2");
+    }
+
+    @Test
+    void siteUsesOnlyATokenThatNamesIt(@TempDir Path directory) throws IOException {
+        LocalTokenIssuer issuer = LocalTokenIssuer.loadOrCreate(directory.resolve("key"), "idp", now::get);
+        tokens = new OutboundTokenProvider(
+                vertx, settings(Map.of()), Participant.parse("hospital-a/south"), now::get, "site:read");
+        Function<Map<String, String>, Future<String>> fetch = claims -> {
+            errorBody = JsonObject.of(
+                            "access_token", issuer.withUserClaims(claims).issue("a", HOSPITAL, "gateway", Set.of()))
+                    .encode();
+            return tokens.tokenFor(HOSPITAL);
+        };
+
+        assertThatThrownBy(() -> fetch.apply(Map.of()).await()).hasMessageContaining(SiteScopes.CLAIM);
+        assertThatThrownBy(() -> fetch.apply(Map.of(SiteScopes.CLAIM, "east")).await())
+                .hasMessageContaining(SiteScopes.CLAIM);
+        assertThat(fetch.apply(Map.of(SiteScopes.CLAIM, "south")).await()).isNotEmpty();
     }
 }

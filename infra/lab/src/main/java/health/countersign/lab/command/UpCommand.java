@@ -132,8 +132,9 @@ public final class UpCommand extends ConsoleCommand {
     @Option(
             names = "--gateway",
             paramLabel = "ORGANIZATION",
-            description = "Organization for which to start an HL7 v2, C-CDA and X12 gateway. Can be repeated. Default:"
-                    + " the first hospital, the billing office and the insurer, on ports starting at "
+            description = "Organization, or HOST/SITE, for which to start an HL7 v2, C-CDA and X12 gateway. Can be"
+                    + " repeated. Default: the first hospital, the billing office and the insurer, on ports"
+                    + " starting at "
                     + GatewaySettingsWriter.MLLP_PORT
                     + " if they are free.")
     private List<String> withGateway = new ArrayList<>();

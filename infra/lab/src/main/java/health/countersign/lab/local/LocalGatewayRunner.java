@@ -6,12 +6,14 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import health.countersign.app.backup.BackupPart;
 import health.countersign.app.backup.DataLocationFile;
+import health.countersign.app.command.option.ArgumentCheck;
 import health.countersign.app.console.CommandFailure;
 import health.countersign.app.consortium.ConsortiumDirectoryLayout;
 import health.countersign.app.consortium.GatewaySettingsWriter;
 import health.countersign.app.consortium.ProgramAddresses;
 import health.countersign.domain.Organization;
 import health.countersign.domain.OrganizationId;
+import health.countersign.domain.Participant;
 import health.countersign.domain.Role;
 import health.countersign.gateway.GatewaySettings;
 import health.countersign.gateway.GatewayVerticle;
@@ -49,7 +51,7 @@ public final class LocalGatewayRunner implements AutoCloseable {
     private final ConsortiumDirectoryLayout files;
     private final boolean useDefaultPorts;
     private final JsonNode overrides;
-    private final Map<OrganizationId, GatewayVerticle> running = new LinkedHashMap<>();
+    private final Map<Participant, GatewayVerticle> running = new LinkedHashMap<>();
     private Vertx vertx;
 
     /**
@@ -90,8 +92,8 @@ public final class LocalGatewayRunner implements AutoCloseable {
     }
 
     /**
-     * Starts a gateway for each given organization. If the list is empty, starts one each for the first hospital, the
-     * first billing office and the first insurer.
+     * Starts a gateway for each given organization or site. If the list is empty, starts one each for the first
+     * hospital, the first billing office and the first insurer.
      */
     public void start(List<String> wanted) {
         try {
@@ -104,13 +106,9 @@ public final class LocalGatewayRunner implements AutoCloseable {
             for (String name : wanted.isEmpty()
                     ? defaultOrganizations(members)
                     : wanted.stream().distinct().toList()) {
-                Organization member = members.stream()
-                        .filter(each -> each.id().value().equals(name))
-                        .findFirst()
-                        .orElseThrow(() -> CommandFailure.usage("cannot start a gateway for " + name
-                                + ": it is not a founding member of this consortium"));
-                running.put(member.id(), gateway(member, addresses, !wanted.isEmpty()));
-                started.add(vertx.deployVerticle(running.get(member.id())));
+                Participant owner = ArgumentCheck.id(name, "an organization or a site", Participant::parse);
+                running.put(owner, gateway(owner, roleOf(owner, members), addresses, !wanted.isEmpty()));
+                started.add(vertx.deployVerticle(running.get(owner)));
             }
             Future.join(started)
                     .recover(failure -> Future.failedFuture(
@@ -139,21 +137,30 @@ public final class LocalGatewayRunner implements AutoCloseable {
                 .toList();
     }
 
-    private static Role role(Organization member) {
+    /** A site registers patients, even if its host also bills. */
+    private static Role roleOf(Participant owner, List<Organization> members) {
+        Organization member = members.stream()
+                .filter(each -> each.id().equals(owner.member()))
+                .findFirst()
+                .orElseThrow(() -> CommandFailure.usage("cannot start a gateway for " + owner.member()
+                        + ": it is not a founding member of this consortium"));
+        if (owner.site().isPresent()) {
+            return Role.MEDICAL;
+        }
         if (member.roles().contains(Role.BILLING)) {
             return Role.BILLING;
         }
         return member.isProvider() ? Role.MEDICAL : Role.INSURANCE;
     }
 
-    private GatewayVerticle gateway(Organization member, ProgramAddresses addresses, boolean isRequested)
+    private GatewayVerticle gateway(Participant owner, Role role, ProgramAddresses addresses, boolean isRequested)
             throws IOException {
-        ObjectNode tree = new GatewaySettingsWriter(files, member.id()).localSettings(addresses, role(member));
+        ObjectNode tree = new GatewaySettingsWriter(files, owner).localSettings(addresses, role);
         tree.withObject("/http").put("port", port(GatewaySettingsWriter.HTTP_PORT + running.size()));
         tree.withObject("/mllp/" + GatewaySettingsWriter.ENDPOINT)
                 .put("port", port(GatewaySettingsWriter.MLLP_PORT + running.size()));
         ObjectNode merged = YAML.readerForUpdating(tree).readValue(overrides);
-        if (!isRequested && role(member).equals(Role.INSURANCE)) {
+        if (!isRequested && role.equals(Role.INSURANCE)) {
             // Settings files that predate the insurer's gateway must not send their feeds a third time.
             merged.remove("feeds");
         }
@@ -166,8 +173,8 @@ public final class LocalGatewayRunner implements AutoCloseable {
         }
         Map<String, Object> values = YAML.convertValue(merged, new TypeReference<>() {});
         GatewaySettings settings = Settings.read(
-                GatewaySettings.class, files.organization(member.id()), values, TracingSettings.inheritedEnvironment());
-        new DataLocationFile(files.organization(member.id()), BackupPart.GATEWAY).write(values);
+                GatewaySettings.class, files.folderOf(owner), values, TracingSettings.inheritedEnvironment());
+        new DataLocationFile(files.folderOf(owner), BackupPart.GATEWAY).write(values);
         SimpleMeterRegistry metrics = new SimpleMeterRegistry();
         return new GatewayVerticle(
                 settings, new VerticleDependencies(WallClock.system(), metrics, new HealthCheckRegistry(metrics)));
@@ -182,16 +189,26 @@ public final class LocalGatewayRunner implements AutoCloseable {
     }
 
     public URI api(OrganizationId organization) {
-        return URI.create("http://127.0.0.1:" + running.get(organization).port());
+        return api(Participant.of(organization));
     }
 
-    /** Returns the HTTP address of each running gateway. */
+    public URI api(Participant owner) {
+        return URI.create("http://127.0.0.1:" + running.get(owner).port());
+    }
+
+    /** Returns the HTTP address of each member's running gateway. */
     public Map<OrganizationId, URI> apis() {
-        return running.keySet().stream().collect(Collectors.toMap(id -> id, this::api));
+        return running.keySet().stream()
+                .filter(owner -> owner.site().isEmpty())
+                .collect(Collectors.toMap(Participant::member, this::api));
     }
 
     public int mllpPort(OrganizationId organization) {
-        return running.get(organization).mllpPort(GatewaySettingsWriter.ENDPOINT);
+        return mllpPort(Participant.of(organization));
+    }
+
+    public int mllpPort(Participant owner) {
+        return running.get(owner).mllpPort(GatewaySettingsWriter.ENDPOINT);
     }
 
     /** Returns human-readable lines that list the addresses of the gateways, and any settings without effect. */

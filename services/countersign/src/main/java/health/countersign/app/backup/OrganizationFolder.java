@@ -20,6 +20,7 @@ import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -63,9 +64,19 @@ public final class OrganizationFolder {
         Set<BackupPart> requested = only.isEmpty() ? EnumSet.complementOf(EnumSet.of(BackupPart.SETTINGS)) : only;
         boolean hasSettings = readSettings(directory).values().stream()
                 .anyMatch(tree -> requested.stream().anyMatch(part -> configures(tree, part)));
-        try (Stream<Path> children = Files.list(layout.organizations())) {
-            List<Path> folders = children.filter(Files::isDirectory).sorted().toList();
-            return hasSettings || folders.isEmpty() ? List.of(directory) : folders;
+        List<Path> folders = new ArrayList<>(subfolders(layout.organizations()));
+        if (hasSettings || folders.isEmpty()) {
+            return List.of(directory);
+        }
+        if (Files.isDirectory(layout.sites()) && requested.contains(BackupPart.GATEWAY)) {
+            folders.addAll(subfolders(layout.sites()));
+        }
+        return folders;
+    }
+
+    private static List<Path> subfolders(Path directory) throws IOException {
+        try (Stream<Path> children = Files.list(directory)) {
+            return children.filter(Files::isDirectory).sorted().toList();
         }
     }
 

@@ -2,6 +2,7 @@ package health.countersign.app.consortium;
 
 import health.countersign.chart.substance.RxNormInstaller;
 import health.countersign.domain.OrganizationId;
+import health.countersign.domain.Participant;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -72,6 +73,19 @@ public record ConsortiumDirectoryLayout(Path directory) {
     /** Returns the folder with an organization's own files. */
     public Path organization(OrganizationId organization) {
         return organizations().resolve(organization.value());
+    }
+
+    /** Returns the folder of a member or a site. A site's is outside its host's, because it has its own backup. */
+    public Path folderOf(Participant participant) {
+        return participant
+                .site()
+                .map(site -> sites().resolve(site.host() + "." + site.name()))
+                .orElseGet(() -> organization(participant.member()));
+    }
+
+    /** Returns the directory that contains one folder for each site that has a gateway. */
+    public Path sites() {
+        return directory.resolve("sites");
     }
 
     /** Returns the directory that contains one folder per organization. */

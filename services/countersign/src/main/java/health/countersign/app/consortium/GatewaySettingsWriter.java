@@ -6,6 +6,7 @@ import com.fasterxml.jackson.dataformat.yaml.YAMLGenerator;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import health.countersign.app.console.CommandFailure;
 import health.countersign.domain.OrganizationId;
+import health.countersign.domain.Participant;
 import health.countersign.domain.Role;
 import health.countersign.gateway.http.GatewayAddressFile;
 import health.countersign.platform.auth.LocalTokenIssuer;
@@ -24,7 +25,7 @@ import java.util.stream.Stream;
  * Creates the files of an organization's HL7 v2, C-CDA and X12 gateway: its settings, the key that encrypts its stored
  * messages, and a key for signing access tokens.
  */
-public record GatewaySettingsWriter(ConsortiumDirectoryLayout files, OrganizationId organization) {
+public record GatewaySettingsWriter(ConsortiumDirectoryLayout files, Participant owner) {
     /** The standard TCP port for HL7 v2 over MLLP, as registered with IANA. */
     public static final int MLLP_PORT = 2575;
 
@@ -43,6 +44,10 @@ public record GatewaySettingsWriter(ConsortiumDirectoryLayout files, Organizatio
             .enable(YAMLGenerator.Feature.MINIMIZE_QUOTES)
             .build();
 
+    public GatewaySettingsWriter(ConsortiumDirectoryLayout files, OrganizationId organization) {
+        this(files, Participant.of(organization));
+    }
+
     public Path settings() {
         return folder().resolve("gateway.yaml");
     }
@@ -59,8 +64,10 @@ public record GatewaySettingsWriter(ConsortiumDirectoryLayout files, Organizatio
         ObjectNode service = (ObjectNode) YAML.readTree(file.toFile());
         ObjectNode unchanged = service.deepCopy();
         ObjectNode issuers = service.withObject("/auth/issuers");
-        String issuer = organization + "-gateway";
+        String issuer = owner.member() + "-gateway";
         String keySet = "jwks-" + issuer + ".json";
+        // The gateways of all sites share the host's key, so that a further site needs no restart of the service.
+        Path key = memberFolder().resolve("gateway/tokens.key");
         URI serviceUrl = address.orElse(
                 URI.create("http://127.0.0.1:" + service.at("/http/port").asInt()));
         ObjectNode gateway = tree(
@@ -68,36 +75,56 @@ public record GatewaySettingsWriter(ConsortiumDirectoryLayout files, Organizatio
                 ROLES.get(file.getFileName().toString()),
                 service.at("/auth/audience").asText(),
                 issuer,
-                "gateway/tokens.key");
-        LocalTokenIssuer.loadOrCreate(folder().resolve("gateway/tokens.key"), issuer, WallClock.system())
-                .publish(folder().resolve(keySet));
-        issuers.properties().stream()
-                .filter(entry -> !entry.getKey().matches(".*-(service|gateway)"))
-                .forEach(userIssuer ->
-                        gateway.withObject("/auth/issuers").set(userIssuer.getKey(), userIssuer.getValue()));
+                folder().relativize(key).toString());
+        LocalTokenIssuer.loadOrCreate(key, issuer, WallClock.system())
+                .publish(memberFolder().resolve(keySet));
         if (Files.notExists(settings())) {
+            copyUserIssuers(issuers, gateway);
             YAML.writeValue(settings().toFile(), gateway);
         }
         if (!issuers.has(issuer)) {
             issuers.putObject(issuer)
                     .put("issuer", issuer)
                     .put("jwks", keySet)
-                    .put("organization", organization.value());
+                    .put("organization", owner.member().value());
         }
-        connect(service);
+        if (owner.site().isEmpty()) {
+            connect(service);
+        }
         if (!service.equals(unchanged)) {
             YAML.writeValue(file.toFile(), service);
         }
         return file;
     }
 
+    private void copyUserIssuers(ObjectNode issuers, ObjectNode gateway) {
+        issuers.properties().stream()
+                .filter(entry -> !entry.getKey().matches(".*-(service|gateway)"))
+                .forEach(entry -> gateway.withObject("/auth/issuers").set(entry.getKey(), relocate(entry.getValue())));
+    }
+
+    /** The path of a key set starts at the folder of the settings file, which is another one for a site. */
+    private JsonNode relocate(JsonNode issuer) {
+        String keySet = issuer.path("jwks").asText();
+        return owner.site().isEmpty()
+                        || keySet.isEmpty()
+                        || keySet.contains(":")
+                        || Path.of(keySet).isAbsolute()
+                ? issuer
+                : issuer.<ObjectNode>deepCopy()
+                        .put(
+                                "jwks",
+                                folder().relativize(memberFolder().resolve(keySet))
+                                        .toString());
+    }
+
     private Path serviceSettings() {
         return Stream.of("medical.yaml", "billing.yaml", "insurance.yaml")
-                .map(folder()::resolve)
+                .map(memberFolder()::resolve)
                 .filter(Files::exists)
                 .findFirst()
-                .orElseThrow(() -> CommandFailure.usage("no service settings file found in " + folder()
-                        + "; if this consortium runs with 'countersign up', pass --gateway " + organization
+                .orElseThrow(() -> CommandFailure.usage("no service settings file found in " + memberFolder()
+                        + "; if this consortium runs with 'countersign up', pass --gateway " + owner
                         + " to that command instead"));
     }
 
@@ -132,9 +159,9 @@ public record GatewaySettingsWriter(ConsortiumDirectoryLayout files, Organizatio
      */
     public ObjectNode localSettings(ProgramAddresses addresses, Role role) throws IOException {
         ObjectNode gateway = tree(
-                addresses.services().get(organization),
+                addresses.services().get(owner.member()),
                 role,
-                addresses.audiences().service(organization),
+                addresses.audiences().service(owner.member()),
                 LocalKeyTokenIssuer.ISSUER,
                 files.issuerKey().toString());
         gateway.withObject("/auth/issuers/local")
@@ -150,12 +177,14 @@ public record GatewaySettingsWriter(ConsortiumDirectoryLayout files, Organizatio
         gateway.withObject("/mllp/" + ENDPOINT).put("time-zone", zone);
         gateway.putObject("cda").put("time-zone", zone);
         gateway.withObject("/x12").put("zone", zone);
-        gateway.putObject("subscriptions")
-                .put("events", addresses.notification().toString())
-                .put("audience", addresses.audiences().notification())
-                .putArray("networks")
-                .add("127.0.0.0/8")
-                .add("::1");
+        if (owner.site().isEmpty()) {
+            gateway.putObject("subscriptions")
+                    .put("events", addresses.notification().toString())
+                    .put("audience", addresses.audiences().notification())
+                    .putArray("networks")
+                    .add("127.0.0.0/8")
+                    .add("::1");
+        }
         return gateway;
     }
 
@@ -168,8 +197,9 @@ public record GatewaySettingsWriter(ConsortiumDirectoryLayout files, Organizatio
     private ObjectNode tree(URI service, Role role, String audience, String issuer, String key) throws IOException {
         RandomSecretFile.loadOrCreate(folder().resolve("gateway/journal.key"));
         ObjectNode tree = YAML.createObjectNode()
-                .put("organization", organization.value())
+                .put("organization", owner.member().value())
                 .put("service", service.toString());
+        owner.site().ifPresent(site -> tree.put("site", site.name()));
         tree.putObject("management").put("port", MANAGEMENT_PORT);
         tree.putObject("http").put("port", HTTP_PORT);
         tree.putObject("journal").put("directory", "gateway").put("key-file", "gateway/journal.key");
@@ -188,6 +218,10 @@ public record GatewaySettingsWriter(ConsortiumDirectoryLayout files, Organizatio
     }
 
     private Path folder() {
-        return files.organization(organization);
+        return files.folderOf(owner);
+    }
+
+    private Path memberFolder() {
+        return files.organization(owner.member());
     }
 }

@@ -2,8 +2,10 @@ package health.countersign.app.consortium;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import health.countersign.app.backup.OrganizationFolder;
 import health.countersign.consortium.keys.FoundingTerms;
 import health.countersign.domain.OrganizationId;
+import health.countersign.domain.Participant;
 import health.countersign.gateway.GatewaySettings;
 import health.countersign.gateway.hl7v2.EndpointSettings;
 import health.countersign.gateway.http.GatewayAddressFile;
@@ -122,5 +124,22 @@ class GatewaySettingsWriterTest {
                 .hasPort(service.http().port());
         assertThat(gateway.auth().issuers()).containsOnlyKeys("local");
         assertThat(gateway.mllp().get(GatewaySettingsWriter.ENDPOINT).role()).isEqualTo(EndpointSettings.Role.BILLING);
+    }
+
+    @Test
+    void siteGetsItsOwnJournalAndLeavesTheHostsGatewayAddressAlone() throws Exception {
+        ConsortiumDirectoryLayout files = new ConsortiumDirectoryLayout(directory);
+        Participant south = Participant.parse("hospital-a/south");
+        folder = new GatewaySettingsWriter(files, south);
+
+        Path file = folder.add(Optional.empty());
+
+        GatewaySettings gateway = Settings.read(GatewaySettings.class, Optional.of(folder.settings()), Map.of());
+        assertThat(gateway.participant()).isEqualTo(south);
+        assertThat(gateway.journal().directory()).startsWithRaw(files.folderOf(south));
+        assertThat(gateway.auth().outbound().orElseThrow().local().orElseThrow().key())
+                .exists();
+        assertThat(GatewaySettingsWriter.namesGateway(file)).isFalse();
+        assertThat(OrganizationFolder.select(directory, Set.of())).contains(files.folderOf(south));
     }
 }

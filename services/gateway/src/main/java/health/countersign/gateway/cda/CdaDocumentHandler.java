@@ -4,7 +4,7 @@ import static health.countersign.gateway.write.FhirJsonBuilder.object;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import health.countersign.domain.OrganizationId;
+import health.countersign.domain.Participant;
 import health.countersign.gateway.delivery.DeliveryResult;
 import health.countersign.gateway.delivery.FhirServer;
 import health.countersign.gateway.delivery.MessageFormatHandler;
@@ -29,7 +29,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Parses and acknowledges CDA documents, and delivers them to the FHIR server. */
-public record CdaDocumentHandler(Vertx vertx, CdaSettings settings, OrganizationId organization)
+public record CdaDocumentHandler(Vertx vertx, CdaSettings settings, Participant organization)
         implements MessageFormatHandler {
     /** The name of the format in the journal and in the API. */
     public static final String NAME = "cda";

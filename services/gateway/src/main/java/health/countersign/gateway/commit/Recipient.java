@@ -6,7 +6,7 @@ import java.util.concurrent.Callable;
 
 /** The organization whose own systems receive a change, and the resources with which the change is evaluated. */
 public interface Recipient {
-    /** Returns the id of the organization. */
+    /** Returns the id of the organization, or of the site that the gateway serves. */
     String organization();
 
     Instant now();

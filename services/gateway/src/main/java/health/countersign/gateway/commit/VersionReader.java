@@ -95,8 +95,17 @@ public final class VersionReader {
                                 .map(report -> new VersionLoader.Version(
                                         versionId(version),
                                         report.at("/receipt/height").asLong(),
-                                        report.path("author").asText(),
+                                        authorOf(report),
                                         version))));
+    }
+
+    /** Returns the site or the organization that has made the change. */
+    public Future<String> author() {
+        return report(change).map(VersionReader::authorOf);
+    }
+
+    private static String authorOf(JsonNode report) {
+        return report.path("site").asText(report.path("author").asText());
     }
 
     /** Returns the height of the ledger's block with a change. */

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.domain.OrganizationId;
+import health.countersign.domain.Participant;
 import health.countersign.gateway.journal.JournalEntry;
 import health.countersign.gateway.journal.SensitiveMessageDetails;
 import health.countersign.platform.auth.OutboundTokenProvider;
@@ -95,15 +96,16 @@ public final class MemberServiceConnection {
     }
 
     /** The address of an organization's service, and the settings with which the gateway obtains its access tokens. */
-    public record Target(URI address, OrganizationId organization, PeerServiceCallSettings tokens) {}
+    public record Target(URI address, Participant caller, PeerServiceCallSettings tokens) {}
 
     public MemberServiceConnection(
             Vertx vertx, Target target, DeliverySettings delivery, InstantSource clock, Tracer tracer) {
         this.vertx = vertx;
         this.address = target.address().toString().replaceAll("/+$", "");
-        this.self = target.organization();
+        this.self = target.caller().member();
         this.tracer = tracer;
-        this.tokens = new OutboundTokenProvider(vertx, target.tokens(), self, clock, "cards:read cards:write");
+        String scopes = target.caller().site().isPresent() ? "site:read site:write" : "cards:read cards:write";
+        this.tokens = new OutboundTokenProvider(vertx, target.tokens(), target.caller(), clock, scopes);
         this.client = new BoundedHttpClient(vertx, TIMEOUT, MAX_BYTES);
         this.throttle = new OverloadThrottle(delivery, clock);
     }

@@ -2,7 +2,7 @@ package health.countersign.gateway.hl7v2;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
-import health.countersign.domain.OrganizationId;
+import health.countersign.domain.Participant;
 import health.countersign.gateway.delivery.DeliveryResult;
 import health.countersign.gateway.delivery.FhirServer;
 import health.countersign.gateway.delivery.MessageFormatHandler;
@@ -92,7 +92,7 @@ public final class Hl7MessageHandler implements MessageFormatHandler {
      * @param name the name of the endpoint
      */
     public Hl7MessageHandler(
-            Vertx vertx, String name, EndpointSettings settings, OrganizationId organization, InstantSource clock) {
+            Vertx vertx, String name, EndpointSettings settings, Participant organization, InstantSource clock) {
         this.vertx = vertx;
         this.name = name;
         this.charset = Charset.forName(settings.charset());

@@ -1,11 +1,12 @@
 package health.countersign.app.command.consortium;
 
+import health.countersign.app.command.option.ArgumentCheck;
 import health.countersign.app.command.option.DirectoryOption;
 import health.countersign.app.console.Console;
 import health.countersign.app.console.ExitCode;
 import health.countersign.app.console.SuggestedCommandLine;
 import health.countersign.app.consortium.GatewaySettingsWriter;
-import health.countersign.domain.OrganizationId;
+import health.countersign.domain.Participant;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
@@ -33,7 +34,8 @@ import picocli.CommandLine.Parameters;
 final class AddGatewayCommand extends ConsortiumWriteCommandBase {
     @Parameters(
             paramLabel = "ORGANIZATION",
-            description = "Organization that will run the gateway. Its folder must be in the consortium directory.")
+            description = "Organization that will run the gateway, or HOST/SITE for the gateway of a site. The"
+                    + " organization's folder must be in the consortium directory.")
     private String organization;
 
     @Option(
@@ -47,9 +49,12 @@ final class AddGatewayCommand extends ConsortiumWriteCommandBase {
 
     @Override
     int execute(Console console) throws IOException {
-        GatewaySettingsWriter folder = new GatewaySettingsWriter(directory.files(), new OrganizationId(organization));
+        Participant owner = ArgumentCheck.id(organization, "an organization or a site", Participant::parse);
+        GatewaySettingsWriter folder = new GatewaySettingsWriter(directory.files(), owner);
         Path changed = folder.add(Optional.ofNullable(service));
-        if (!GatewaySettingsWriter.namesGateway(changed)) {
+        if (owner.site().isPresent()) {
+            console.note("if another gateway runs on this machine, change the three ports in " + folder.settings());
+        } else if (!GatewaySettingsWriter.namesGateway(changed)) {
             console.note("to list the gateway's messages on the record page, set auth.gateway.url in " + changed);
         }
         console.note("set mllp.hl7v2.time-zone, cda.time-zone and x12.zone in " + folder.settings()

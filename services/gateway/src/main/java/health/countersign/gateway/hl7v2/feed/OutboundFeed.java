@@ -8,6 +8,7 @@ import health.countersign.gateway.commit.Commit;
 import health.countersign.gateway.commit.CommitListener;
 import health.countersign.gateway.commit.CommitSource;
 import health.countersign.gateway.commit.FollowerContext;
+import health.countersign.gateway.commit.VersionReader;
 import health.countersign.gateway.delivery.MessageFormatHandler;
 import health.countersign.gateway.delivery.MessageReceiver;
 import health.countersign.gateway.delivery.UnavailableException;
@@ -54,11 +55,24 @@ public final class OutboundFeed implements CommitListener {
 
     @Override
     public boolean wants(Commit commit) {
-        return !commit.author().equals(context.self().value());
+        return !commit.author().equals(context.organization());
     }
 
     @Override
     public Future<Void> committed(Commit commit, ObjectNode provenance) {
+        return isFromOwnSite(commit).compose(isOwn -> isOwn ? Future.succeededFuture() : convert(commit, provenance));
+    }
+
+    /** A host signs for all of its sites, so the commit does not show which of them has made the change. */
+    private Future<Boolean> isFromOwnSite(Commit commit) {
+        return commit.author().equals(context.self().value())
+                ? new VersionReader(context.service().fhir(), context.service()::trace, commit.change())
+                        .author()
+                        .map(context.organization()::equals)
+                : Future.succeededFuture(false);
+    }
+
+    private Future<Void> convert(Commit commit, ObjectNode provenance) {
         OutboundMessageBuilder builder = builder(provenance, commit.author());
         return builder.build()
                 .compose(
