@@ -181,7 +181,7 @@ public final class GatewayVerticle extends VerticleBase {
 
     private X12Endpoints createX12Endpoints(Journal journal, MemberServiceConnection service) {
         X12Endpoints x12 =
-                new X12Endpoints(vertx, settings.organization(), settings.x12(), journal, platform.clock(), service);
+                new X12Endpoints(vertx, settings.participant(), settings.x12(), journal, platform.clock(), service);
         x12.addHealthCheck(platform.health());
         stopActions.push(x12::stopFolder);
         return x12;

@@ -1,6 +1,7 @@
 package health.countersign.gateway;
 
 import health.countersign.domain.OrganizationId;
+import health.countersign.domain.Participant;
 import health.countersign.gateway.delivery.CheckClient;
 import health.countersign.gateway.delivery.FhirServer;
 import health.countersign.gateway.delivery.MemberServiceConnection;
@@ -50,19 +51,19 @@ final class X12Endpoints {
 
     X12Endpoints(
             Vertx vertx,
-            OrganizationId self,
+            Participant owner,
             X12Settings settings,
             Journal journal,
             InstantSource clock,
             MemberServiceConnection service) {
         this.vertx = vertx;
-        this.self = self;
+        this.self = owner.member();
         this.settings = settings;
         this.journal = journal;
         this.clock = clock;
         FhirServer fhir = service.fhir();
         this.intake = new ClaimIntake(vertx, settings, new JournalSubmitter(vertx, journal, clock), fhir, clock);
-        this.reports = new PayerReportService(self, settings, fhir, new CheckClient(service));
+        this.reports = new PayerReportService(owner, settings, fhir, new CheckClient(service));
         this.claims = new X12ClaimHandler(intake, settings, service);
         this.feed = new PayerClaimFeed(vertx, self, settings, journal, clock, service);
         this.responses = new PayerResponseHandler(vertx, self, settings, journal, clock, service);

@@ -3,7 +3,7 @@ package health.countersign.gateway.x12;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.accounts.claim.ClaimIndex;
-import health.countersign.domain.OrganizationId;
+import health.countersign.domain.Participant;
 import health.countersign.fhir.value.FhirReference;
 import health.countersign.gateway.delivery.CheckClient;
 import health.countersign.gateway.delivery.FhirServer;
@@ -26,7 +26,7 @@ import java.util.stream.Stream;
  * and call it on the event loop.
  */
 final class PayerReportLoader {
-    private final OrganizationId self;
+    private final Participant self;
     private final X12Settings settings;
     private final FhirServer fhir;
     private final ChunkedSearch search;
@@ -49,7 +49,7 @@ final class PayerReportLoader {
      * @param allowsIncomplete whether to report responses even if their stored check has not arrived
      */
     PayerReportLoader(
-            OrganizationId self,
+            Participant self,
             X12Settings settings,
             FhirServer fhir,
             CheckClient client,
@@ -135,6 +135,7 @@ final class PayerReportLoader {
     /** Loads the other claims of the requested payments' checks, and builds the report. */
     private Future<PayerReport> complete(PayerDecisions requested, Instant since) {
         List<JsonNode> reported = checks.values().stream()
+                .filter(new HostedSiteFilter(self)::allowsCheck)
                 .filter(check -> !CheckTransfer.received(check).isBefore(since))
                 .toList();
         List<String> numbers = requested
@@ -152,7 +153,7 @@ final class PayerReportLoader {
                                 stored,
                                 ofLines.stream().map(PayerReport::patientOf).toList(),
                                 allowsIncomplete)))
-                .map(report -> report.withCutNotices(self.value(), settings));
+                .map(report -> report.withCutNotices(self.member().value(), settings));
     }
 
     /** Returns the responses of the matched lines, and the claims of the assigned lines. */
@@ -191,7 +192,8 @@ final class PayerReportLoader {
                 .load(reference)
                 .compose(history -> fhir.read(reference)
                         .map(patient ->
-                                PayerDecisions.of(patient.orElseGet(FhirServer.JSON::createObjectNode), history)));
+                                PayerDecisions.of(patient.orElseGet(FhirServer.JSON::createObjectNode), history)))
+                .map(new HostedSiteFilter(self)::apply);
     }
 
     private static List<ObjectNode> concat(List<ObjectNode> first, List<ObjectNode> second) {
