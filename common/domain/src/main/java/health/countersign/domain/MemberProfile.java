@@ -39,12 +39,14 @@ public record MemberProfile(
         return aliases.stream().anyMatch(name::equalsIgnoreCase);
     }
 
-    /** Describes the first identifier that two members share, or returns empty if each identifies one member. */
-    public static Optional<String> findConflict(Map<OrganizationId, MemberProfile> profiles) {
-        Map<String, OrganizationId> owners = new HashMap<>();
-        for (Map.Entry<OrganizationId, MemberProfile> profile : new TreeMap<>(profiles).entrySet()) {
+    /** Describes the first identifier that two members or sites share, or returns empty if there is none. */
+    public static Optional<String> findConflict(Map<?, MemberProfile> profiles) {
+        Map<String, String> owners = new HashMap<>();
+        Map<String, MemberProfile> byId = new TreeMap<>();
+        profiles.forEach((owner, profile) -> byId.put(owner.toString(), profile));
+        for (Map.Entry<String, MemberProfile> profile : byId.entrySet()) {
             for (String identifier : profile.getValue().identifiers()) {
-                OrganizationId other = owners.putIfAbsent(identifier.toLowerCase(Locale.ROOT), profile.getKey());
+                String other = owners.putIfAbsent(identifier.toLowerCase(Locale.ROOT), profile.getKey());
                 if (other != null && !other.equals(profile.getKey())) {
                     return Optional.of("both %s and %s have the %s".formatted(other, profile.getKey(), identifier));
                 }

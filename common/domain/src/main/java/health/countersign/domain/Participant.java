@@ -24,6 +24,10 @@ public record Participant(OrganizationId member, Optional<SiteId> site) {
         return new Participant(site.map(SiteId::host).orElseGet(() -> new OrganizationId(text)), site);
     }
 
+    public static Participant at(SiteId site) {
+        return new Participant(site.host(), Optional.of(site));
+    }
+
     /** Returns the site's id, or else the member's. */
     public String value() {
         return site.map(SiteId::value).orElse(member.value());

@@ -14,6 +14,8 @@ public final class SingleIssuerSettingsFactory {
             "clinic",
             "billing-office",
             "insurer",
+            "rival-office",
+            "rival-insurer",
             "lab",
             "stranger",
             "riverside",

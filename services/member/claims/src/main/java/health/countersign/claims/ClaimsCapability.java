@@ -39,6 +39,7 @@ public final class ClaimsCapability implements Capability {
 
     private final FhirContext fhir;
     private final SharedApiDependencies member;
+    private final ConcurrencyLimiter limiter = new ConcurrencyLimiter(MAX_BILLING_QUERIES);
 
     public ClaimsCapability(FhirContext fhir) {
         this.fhir = fhir;
@@ -55,18 +56,29 @@ public final class ClaimsCapability implements Capability {
         LocalMember self = member.self();
         StoreExecutor store = member.store();
         AccessAuditor auditor = member.auditor();
+        new CheckApi(checkDependencies(), member.waiters(), auditor).mount(router);
+        new CitationApi(self, store, member.waiters(), member.clock(), auditor, new CitedContentCache(), limiter)
+                .mount(router);
+        new ClaimCheckApi(self, store, auditor, limiter).mount(router);
+        mountBilling(router, fhir);
+    }
+
+    @Override
+    public void mountForSite(Router router, SharedApiDependencies site) {
+        mountBilling(router, FhirContext.of(site, fhir.settings()));
+    }
+
+    private void mountBilling(Router router, FhirContext served) {
+        LocalMember self = member.self();
+        StoreExecutor store = served.member().store();
+        AccessAuditor auditor = member.auditor();
         new CardAccountsApi(self, store, auditor).mount(router);
         new BillingReportApi(self, store, auditor).mount(router);
         new AuthorizationReportApi(self, store, auditor).mount(router);
-        new CheckApi(checkDependencies(), member.waiters(), auditor).mount(router);
         new CitedCareApi(self, store, auditor).mount(router);
-        ConcurrencyLimiter limiter = new ConcurrencyLimiter(MAX_BILLING_QUERIES);
-        new CitationApi(self, store, member.waiters(), member.clock(), auditor, new CitedContentCache(), limiter)
-                .mount(router);
-        new BilledVisitLookupApi(self, store, member.pipeline().citations(), auditor, limiter).mount(router);
-        new ClaimCheckApi(self, store, auditor, limiter).mount(router);
-        new EligibilityApi(self, store, fhir.requests(), auditor).mount(router);
-        new PasApi(member, fhir.requests(), fhir.writer()).mount(router);
+        new BilledVisitLookupApi(self, store, served.member().pipeline().citations(), auditor, limiter).mount(router);
+        new EligibilityApi(self, store, served.requests(), auditor).mount(router);
+        new PasApi(served.member(), served.requests(), served.writer()).mount(router);
     }
 
     @Override

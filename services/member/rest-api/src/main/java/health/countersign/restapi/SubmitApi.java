@@ -16,7 +16,6 @@ import health.countersign.member.repeat.AttachmentTexts;
 import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.member.submit.CardHandoverRequestParser;
 import health.countersign.member.submit.ErasedDataCheckMode;
-import health.countersign.member.submit.SiteWriteGuard;
 import health.countersign.member.submit.Submission;
 import health.countersign.member.submit.SubmissionRequestParser;
 import health.countersign.platform.auth.Caller;
@@ -127,7 +126,6 @@ record SubmitApi(
         Submission submission = request.submission();
         for (Content.Entry entry : submission.entries()) {
             ProfileWriteGuard.require(caller, submission.card(), entry.type(), entry.id());
-            SiteWriteGuard.requireType(caller, entry.type());
         }
         return request;
     }

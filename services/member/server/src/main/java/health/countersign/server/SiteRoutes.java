@@ -1,8 +1,6 @@
 package health.countersign.server;
 
-import health.countersign.member.submit.SiteWriteGuard;
 import health.countersign.platform.http.Problems;
-import health.countersign.rules.resource.ResourceSectionTable;
 import io.vertx.core.Vertx;
 import io.vertx.ext.web.Route;
 import io.vertx.ext.web.Router;
@@ -11,12 +9,11 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** The routes that accept a site's token. Add a route only together with its case in {@code SiteIsolationIT}. */
 final class SiteRoutes {
     /** Each line has the methods and the path of a route. */
-    static final Set<String> ISOLATED = """
+    static final Set<String> ISOLATED = parse("""
             GET /v1/catalogue
             GET POST /v1/cards
             GET /v1/cards/:card
@@ -57,18 +54,38 @@ final class SiteRoutes {
             GET POST /fhir/Patient/:id/$summary
             GET POST /fhir/Patient/$summary
             GET POST /fhir/Observation/$lastn
-            """.lines()
-            .map(line -> List.of(line.split(" ")))
-            .flatMap(words -> words.subList(0, words.size() - 1).stream().map(method -> method + " " + words.getLast()))
-            .collect(Collectors.toUnmodifiableSet());
+            """);
+
+    /** The routes for billing, whose cases are in {@code SiteClaimsIT}. */
+    static final Set<String> BILLING = parse("""
+            GET /v1/cards/:card/accounts
+            GET /v1/cards/:card/authorizations
+            GET /v1/cards/:card/visits
+            GET /v1/cards/:card/changes/:change/cited-care
+            GET /v1/receivables
+            GET /v1/unbilled-visits
+            GET /v1/authorizations
+            GET /v1/authorizations/report
+            POST /fhir/Claim/$submit
+            POST /fhir/Claim/$inquire
+            GET /fhir/Claim/:id/$pas-request
+            GET /fhir/ClaimResponse/:id/$pas-response
+            POST /fhir/CoverageEligibilityRequest/$submit
+            """);
 
     /** The generic FHIR routes would report that there are no such resources, although a site only cannot see them. */
-    private static final String OTHER_RESOURCES = Stream.concat(
-                    Stream.of("AuditEvent", "Group", "Subscription", "_export", "(?:\\$|%24)export"),
-                    ResourceSectionTable.r4().types().stream().filter(SiteWriteGuard::belongsToClaim))
-            .collect(Collectors.joining("|", "/fhir/(?:", ")(?:/.*)?"));
+    private static final String OTHER_RESOURCES =
+            "/fhir/(?:AuditEvent|Group|Subscription|_export|(?:\\$|%24)export)(?:/.*)?";
 
     private SiteRoutes() {}
+
+    private static Set<String> parse(String routes) {
+        return routes.lines()
+                .map(line -> List.of(line.split(" ")))
+                .flatMap(words ->
+                        words.subList(0, words.size() - 1).stream().map(method -> method + " " + words.getLast()))
+                .collect(Collectors.toUnmodifiableSet());
+    }
 
     /** Returns a router that has the isolated ones of some routes, and refuses all other requests. */
     static Router create(Vertx vertx, Consumer<Router> routes) {
@@ -85,8 +102,8 @@ final class SiteRoutes {
 
     private static boolean isIsolated(Route route) {
         return route.methods().stream()
-                .allMatch(method ->
-                        ISOLATED.contains(method + " " + route.getPath().replace("%24", "$")));
+                .map(method -> method + " " + route.getPath().replace("%24", "$"))
+                .allMatch(name -> ISOLATED.contains(name) || BILLING.contains(name));
     }
 
     private static void refuse(RoutingContext context) {

@@ -8,6 +8,7 @@ import health.countersign.consortium.keys.FoundingTerms;
 import health.countersign.consortium.keys.LocalConsortiumCreator;
 import health.countersign.consortium.keys.LocalConsortiumCreator.FoundingResult;
 import health.countersign.consortium.keys.PlannedFoundingMember;
+import health.countersign.domain.Organization;
 import health.countersign.domain.OrganizationId;
 import health.countersign.embedded.broker.BrokerDiskSnapshot;
 import health.countersign.embedded.broker.BrokerSettings;
@@ -173,12 +174,19 @@ final class EmbeddedConsortium {
 
     /** Reserves the port of every member, so that each member knows the addresses of all others when it starts. */
     void reservePorts() {
-        founders().forEach(id -> fixedPorts.put(id, freePort()));
+        memberIds().forEach(id -> fixedPorts.put(id, freePort()));
     }
 
     static List<OrganizationId> founders() {
         return FoundingTerms.localExample().founders().stream()
                 .map(PlannedFoundingMember::id)
+                .toList();
+    }
+
+    /** Returns the founders of this consortium, which can differ from the default {@link #founders}. */
+    List<OrganizationId> memberIds() {
+        return foundingResult.consortium().document().organizations().stream()
+                .map(Organization::id)
                 .toList();
     }
 
@@ -195,7 +203,7 @@ final class EmbeddedConsortium {
         VerticleDependencies platform =
                 new VerticleDependencies(WallClock.system(), metrics, new HealthCheckRegistry(metrics));
         validator = await(vertx.deployVerticle(new ValidatorVerticle(validator(), platform)));
-        await(Future.join(founders().stream().map(this::deploy).toList()));
+        await(Future.join(memberIds().stream().map(this::deploy).toList()));
         return this;
     }
 

@@ -1,6 +1,7 @@
 package health.countersign.server;
 
 import health.countersign.consortium.keys.FoundingTerms;
+import health.countersign.consortium.keys.PlannedFoundingMember;
 import health.countersign.domain.MemberProfile;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.SharingTerm;
@@ -31,9 +32,14 @@ final class SampleTerms {
 
     /** Returns the terms with the sharing term {@code treatment}, under which each provider has only these partners. */
     static FoundingTerms withSharing(Map<OrganizationId, List<OrganizationId>> partners) {
+        return withSharing(DEFAULT.founders(), partners);
+    }
+
+    static FoundingTerms withSharing(
+            List<PlannedFoundingMember> founders, Map<OrganizationId, List<OrganizationId>> partners) {
         return new FoundingTerms(
                 DEFAULT.id(),
-                DEFAULT.founders(),
+                founders,
                 DEFAULT.sections(),
                 DEFAULT.sealPolicy(),
                 1,

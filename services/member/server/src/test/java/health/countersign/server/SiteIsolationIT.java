@@ -160,7 +160,8 @@ class SiteIsolationIT extends SiteTestBase {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "GET /v1/receivables",
+                "GET /v1/checks",
+                "GET /v1/unmatched-amounts",
                 "GET /v1/failed-changes",
                 "GET /v1/gateway/messages",
                 "GET /v1/reads/unclaimed",
@@ -168,7 +169,7 @@ class SiteIsolationIT extends SiteTestBase {
                 "POST /v1/patient-queries",
                 "POST /v1/cards/00000000-0000-4000-8000-000000000000/parties",
                 "GET /fhir/AuditEvent",
-                "GET /fhir/Claim",
+                "GET /fhir/Group",
                 "GET /fhir/Subscription",
                 "GET /fhir/$export"
             })
@@ -261,9 +262,7 @@ class SiteIsolationIT extends SiteTestBase {
     }
 
     @Test
-    void refusesClaimsUnknownSitesAndInsurersAsHosts() {
-        String charge = "{'resourceType':'ChargeItem','status':'billable','code':{'text':'x'},'subject':%s}";
-        expect(403, send(EAST, "POST /fhir/ChargeItem", charge.formatted(east.reference())));
+    void refusesUnknownSitesAndInsurersAsHosts() {
         assertThat(expect(422, deny(east, "suoth")).bodyAsString()).contains("site-invalid");
         ObjectNode ofInsurer = new Site(new SiteId(new OrganizationId("insurer"), "west"), "West").entry();
         assertThat(expect(422, send("insurer", "PUT /fhir/Organization/hosted-site-west", ofInsurer.toString()))

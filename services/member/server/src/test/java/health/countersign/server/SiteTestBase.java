@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.consortium.keys.FoundingTerms;
+import health.countersign.consortium.keys.PlannedFoundingMember;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.SiteId;
 import health.countersign.rules.resource.Site;
@@ -68,11 +69,16 @@ abstract class SiteTestBase extends MemberApiTestBase {
         }
     }
 
+    List<PlannedFoundingMember> founders() {
+        return SampleTerms.DEFAULT.founders();
+    }
+
     @Override
     EmbeddedConsortium found() throws Exception {
         OrganizationId host = new OrganizationId(HOST);
         OrganizationId partner = new OrganizationId(PARTNER);
         FoundingTerms terms = SampleTerms.withSharing(
+                founders(),
                 Map.of(host, List.of(partner), partner, List.of(host), new OrganizationId(CLINIC), List.of(partner)));
         EmbeddedConsortium founded = new EmbeddedConsortium(directory, stores(), true, terms);
         founded.reservePorts();
@@ -101,7 +107,7 @@ abstract class SiteTestBase extends MemberApiTestBase {
      * @param body JSON, which may have single quotes
      */
     static HttpResponse<Buffer> send(String provider, String request, String body) {
-        boolean isMember = EmbeddedConsortium.founders().contains(new OrganizationId(provider));
+        boolean isMember = consortium.memberIds().contains(new OrganizationId(provider));
         String token = isMember
                 ? consortium.tokenWithScopes(provider, "cards:read", "cards:write", "profile:write")
                 : consortium.siteToken(HOST, provider, "site:read", "site:write");

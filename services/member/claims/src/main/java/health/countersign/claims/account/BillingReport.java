@@ -14,6 +14,7 @@ import health.countersign.claims.patient.PatientClaims;
 import health.countersign.claims.patient.ReceivableList;
 import health.countersign.domain.CardId;
 import health.countersign.domain.OrganizationId;
+import health.countersign.domain.Participant;
 import health.countersign.domain.Section;
 import health.countersign.domain.TouchKey;
 import health.countersign.fhir.value.FhirReference;
@@ -228,7 +229,7 @@ public record BillingReport(LocalMember self, ResourceAccessPolicy access, Local
                     FhirReference.of(visit.at("/partOf/reference").asText()).id();
             if (visit.path("status").asText().equals("finished")
                     && access.allows(entry)
-                    && readsClaimsFor(card, entry, content.author())
+                    && readsClaimsFor(card, entry, content.writtenBy())
                     && Stream.of(
                                     entry.id(),
                                     entry.globalId(),
@@ -250,14 +251,16 @@ public record BillingReport(LocalMember self, ResourceAccessPolicy access, Local
     }
 
     /** Another provider's visit would look unbilled, because its claims are withheld. */
-    private boolean readsClaimsFor(CardId card, CurrentResourceVersion visit, OrganizationId lastAuthor) {
-        return !self.epoch().hasRelationships(Section.BILLING)
-                || new RelationshipResolver(self.epoch(), access.session())
-                        .billsFor(
-                                self.id(),
-                                new FirstAuthorFinder(access.session())
-                                        .ofVisit(card, visit.id(), Optional.empty())
-                                        .orElse(lastAuthor));
+    private boolean readsClaimsFor(CardId card, CurrentResourceVersion visit, Participant lastAuthor) {
+        if (!self.epoch().hasRelationships(Section.BILLING)) {
+            return true;
+        }
+        Set<Participant> recorders =
+                new FirstAuthorFinder(access.session()).candidatesOfVisit(card, visit.id(), Optional.empty());
+        return new RelationshipResolver(self.epoch(), access.session())
+                .billsFor(
+                        new Participant(self.id(), access.session().site()),
+                        recorders.size() == 1 ? recorders.iterator().next() : lastAuthor);
     }
 
     /** The header of a withheld claim shows which visit it bills, because that prevents double billing. */

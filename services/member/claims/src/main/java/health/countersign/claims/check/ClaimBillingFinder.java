@@ -2,10 +2,12 @@ package health.countersign.claims.check;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.domain.CardId;
+import health.countersign.domain.ChangeId;
 import health.countersign.domain.Header;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Relationship;
 import health.countersign.domain.Role;
+import health.countersign.domain.SiteId;
 import health.countersign.fhir.value.FhirReference;
 import health.countersign.fhir.value.FoundReference;
 import health.countersign.member.billing.CitedVisitFinder;
@@ -16,6 +18,7 @@ import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.CurrentResourceVersion;
 import health.countersign.store.entry.ResourceRepository;
 import health.countersign.store.erased.ErasedPaymentMatcher;
+import health.countersign.store.ledger.SiteCardTable;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -32,8 +35,13 @@ final class ClaimBillingFinder {
      *
      * @param provider the treating organization; empty if the claim of a billing office identifies none
      * @param office the member that bills
+     * @param site the provider's site that has treated the patient, if any
      */
-    record Billing(Optional<OrganizationId> provider, OrganizationId office) {}
+    record Billing(Optional<OrganizationId> provider, OrganizationId office, Optional<SiteId> site) {
+        Billing(Optional<OrganizationId> provider, OrganizationId office) {
+            this(provider, office, Optional.empty());
+        }
+    }
 
     private final LocalMember self;
     private final SqlSession session;
@@ -140,7 +148,8 @@ final class ClaimBillingFinder {
                 .toList();
         return new Billing(
                 Optional.of(relationship.provider()).filter(this::treatsPatients),
-                offices.size() == 1 ? offices.getFirst() : claim.author());
+                offices.size() == 1 ? offices.getFirst() : claim.author(),
+                new SiteCardTable(session).ownerOf(ChangeId.of(claim)));
     }
 
     boolean treatsPatients(OrganizationId member) {

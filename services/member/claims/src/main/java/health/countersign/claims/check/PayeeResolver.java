@@ -70,10 +70,16 @@ final class PayeeResolver {
         }
         // A member that bills one claim with a foreign NPI must not get the other patients of that provider's check.
         boolean hasOtherLines = ofLines.contains(List.<Billing>of());
+        // All sites of a host have the same payee, so only the office tells them apart.
+        boolean isForSite = named.stream().anyMatch(billing -> billing.site().isPresent());
         return agree(named)
                 .filter(parties -> !hasOtherLines
                         || earlier.isEmpty()
-                        || earlier.stream().anyMatch(before -> hasSamePayee(parties, before)));
+                        || earlier.stream()
+                                .filter(before -> !isForSite
+                                        || before.office().equals(parties.office())
+                                        || parties.office().equals(parties.payee()))
+                                .anyMatch(before -> hasSamePayee(parties, before)));
     }
 
     /** Sharing a billing office does not entitle a provider to the checks of that office's other clients. */
@@ -111,6 +117,11 @@ final class PayeeResolver {
         OrganizationId provider = providers.get(0);
         List<OrganizationId> others =
                 offices.stream().filter(office -> !office.equals(provider)).toList();
+        if (offices.size() > 1
+                && evidence.stream().map(Billing::site).distinct().count() > 1) {
+            // Only their host may read the patients of several sites that have different offices.
+            return Optional.of(parties(provider, provider));
+        }
         return others.size() > 1
                 ? Optional.empty()
                 : Optional.of(parties(provider, others.isEmpty() ? provider : others.get(0)));

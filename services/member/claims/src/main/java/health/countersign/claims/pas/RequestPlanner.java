@@ -90,9 +90,14 @@ final class RequestPlanner {
                 .collect(Collectors.toSet());
         return new RequestPlan.Create(
                 submission,
-                session -> OwnRequest.findAll(session, self.id(), cards).stream()
-                        .anyMatch(other ->
-                                !known.contains(other.id()) && (other.hasKeyOf(claim) || other.hasPriorOf(claim))));
+                session ->
+                        session
+                                .asSite(
+                                        sender.caller().site(),
+                                        visible -> OwnRequest.findAll(visible, self.id(), cards))
+                                .stream()
+                                .anyMatch(other -> !known.contains(other.id())
+                                        && (other.hasKeyOf(claim) || other.hasPriorOf(claim))));
     }
 
     private Optional<OwnRequest> findIdentical(List<OwnRequest> requests) {

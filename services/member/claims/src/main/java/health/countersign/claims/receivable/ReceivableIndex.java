@@ -65,7 +65,7 @@ public record ReceivableIndex(LocalMember self, SqlSession session) {
     /** Returns up to {@code limit} cards in ascending order. No card that has a matching claim is skipped. */
     List<CardId> candidates(ReceivableIndexTable.Query query, Optional<CardId> after, int limit) {
         StaleReceivableTable stale = new StaleReceivableTable(session);
-        if (hasUnmarkedChanges()) {
+        if (!isUsable()) {
             return new ResourceRepository(session).cardsWithClaims(after, limit);
         }
         return Stream.concat(
@@ -75,6 +75,11 @@ public record ReceivableIndex(LocalMember self, SqlSession session) {
                 .sorted()
                 .limit(limit)
                 .toList();
+    }
+
+    /** Returns whether the indexes have the reader's lists. A site sees other accounts than its host's staff. */
+    public boolean isUsable() {
+        return session.site().isEmpty() && !hasUnmarkedChanges();
     }
 
     /** Returns whether an upgrade or an amendment has outdated unmarked cards. */

@@ -62,6 +62,7 @@ public record AdmissionPlanner(LocalMember self, SqlSession session, Instant now
 
     /**
      * Returns the change that admits one of this organization's sites to a card of which this organization is a party.
+     * If the card lacks the site's offices, returns the handover that adds them, and the request must be repeated.
      * Returns empty if the admission is pending or committed. It fails like {@link #plan}.
      */
     Optional<Submission> planForSite(AdmissionRequest request, SiteId site) {
@@ -70,8 +71,13 @@ public record AdmissionPlanner(LocalMember self, SqlSession session, Instant now
         if (admissions.isPending(site) || new SiteCardTable(session).isAdmitted(site, card)) {
             return Optional.empty();
         }
-        requireAdmissible(request, self.id(), partiesOf(card));
-        return Optional.of(admissions.admit(site, request.query().card(), reason(request, self.id())));
+        Parties parties = partiesOf(card);
+        requireAdmissible(request, self.id(), parties);
+        PlannedHandover offices = handover(request, self.id(), parties);
+        return Optional.of(
+                offices.handover().parties().equals(self.epoch().members(parties))
+                        ? admissions.admit(site, request.query().card(), reason(request, self.id()))
+                        : CardHandoverRequestParser.submission(self, session, card, offices));
     }
 
     private Parties partiesOf(CardId card) {
@@ -142,11 +148,10 @@ public record AdmissionPlanner(LocalMember self, SqlSession session, Instant now
         List<OrganizationId> added = new ArrayList<>(List.of(requester));
         new OfficeFinder(epoch, session)
                         .officesOf(
-                                requester,
+                                new Participant(requester, request.query().site()),
                                 epoch.members(
                                         new CardTable(session).parties(own).orElseThrow()))
                         .stream()
-                        .filter(_ -> request.query().site().isEmpty())
                         .filter(office -> linked.stream().noneMatch(card -> policy.isRestrictedFor(card, office)))
                         .forEach(added::add);
         return new PlannedHandover(

@@ -27,7 +27,8 @@ public record SharedApiDependencies(
                 self,
                 store.forSite(Optional.of(site.id())),
                 new SubmissionComponents(
-                        pipeline.citations(), pipeline.submitter().forSite(site)),
+                        pipeline.citations().forSite(Optional.of(site.id())),
+                        pipeline.submitter().forSite(site)),
                 waiters,
                 clock,
                 reports,

@@ -4,6 +4,7 @@ import health.countersign.accounts.claim.ClaimIndex;
 import health.countersign.domain.Epoch;
 import health.countersign.domain.Header;
 import health.countersign.domain.OrganizationId;
+import health.countersign.domain.Participant;
 import health.countersign.domain.Relationship;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.rules.CardEntry;
@@ -73,9 +74,9 @@ public final class ContinuedEntryFinder {
     }
 
     /** Returns the provider's offices that may read an entry that continues the given ones. */
-    public Set<OrganizationId> officesFor(Relationship relationship, List<CardEntry> continued) {
+    public Set<OrganizationId> officesFor(Participant provider, List<CardEntry> continued) {
         return relationships.officesFor(
-                relationship,
+                provider,
                 continued.stream().flatMap(entry -> entry.version().stream()).toList());
     }
 }

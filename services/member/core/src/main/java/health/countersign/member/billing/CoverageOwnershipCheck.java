@@ -8,6 +8,7 @@ import health.countersign.member.relationship.RelationshipResolver;
 import health.countersign.rules.CardEntry;
 import health.countersign.rules.ProposedChange;
 import health.countersign.rules.ReviewerCardView;
+import health.countersign.rules.resource.SiteTag;
 import health.countersign.store.engine.SqlSession;
 import java.util.List;
 import java.util.Optional;
@@ -63,7 +64,7 @@ public final class CoverageOwnershipCheck {
     }
 
     private Optional<OrganizationId> payorOf(CardEntry coverage, OrganizationId writer) {
-        return resolver.payorOf(reviewed.card(), coverage.resource(), writer);
+        return resolver.payorOf(reviewed.card(), coverage.resource(), SiteTag.authorOf(writer, coverage.resource()));
     }
 
     private boolean writesSection(OrganizationId member) {

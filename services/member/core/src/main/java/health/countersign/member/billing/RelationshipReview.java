@@ -5,6 +5,7 @@ import health.countersign.accounts.claim.ClaimIndex;
 import health.countersign.domain.Epoch;
 import health.countersign.domain.Header;
 import health.countersign.domain.OrganizationId;
+import health.countersign.domain.Participant;
 import health.countersign.domain.Relationship;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.member.relationship.RelationshipResolver;
@@ -12,6 +13,7 @@ import health.countersign.rules.CardEntry;
 import health.countersign.rules.ProposedChange;
 import health.countersign.rules.ReviewerCardView;
 import health.countersign.rules.billing.AffectedClaimFinder;
+import health.countersign.rules.resource.SiteTag;
 import health.countersign.store.engine.SqlSession;
 import java.util.List;
 import java.util.Optional;
@@ -24,6 +26,7 @@ import java.util.Set;
 public final class RelationshipReview {
     private final Header header;
     private final Relationship relationship;
+    private final Participant provider;
     private final ProposedChange change;
     private final ReviewerCardView card;
     private final RelationshipResolver resolver;
@@ -38,6 +41,7 @@ public final class RelationshipReview {
             ReviewerCardView card) {
         this.header = header;
         this.relationship = header.relationship().orElseThrow();
+        this.provider = providerOf(change.entries().getFirst());
         this.change = change;
         this.card = card;
         this.resolver = new RelationshipResolver(epoch, session);
@@ -48,7 +52,8 @@ public final class RelationshipReview {
     public boolean allows(CardEntry entry) {
         Optional<CardEntry> stored = change.replacedVersion(entry, card);
         List<CardEntry> earlier = continued.of(entry, stored);
-        return isForAuthorsSide(entry)
+        return providerOf(entry).equals(provider)
+                && isForAuthorsSide(entry)
                 && stored.stream().allMatch(this::isByAuthorsSide)
                 && (earlier.isEmpty()
                         ? namesNoOtherProvider(entry)
@@ -70,7 +75,7 @@ public final class RelationshipReview {
         List<CardEntry> earlier = change.entries().stream()
                 .flatMap(entry -> continued.of(entry, change.replacedVersion(entry, card)).stream())
                 .toList();
-        Set<OrganizationId> offices = continued.officesFor(relationship, earlier);
+        Set<OrganizationId> offices = continued.officesFor(provider, earlier);
         return header.audience().orElseThrow().members().stream()
                 .allMatch(member -> relationship.sides().contains(member) || offices.contains(member));
     }
@@ -99,13 +104,22 @@ public final class RelationshipReview {
     }
 
     private boolean namesNoOtherProvider(CardEntry entry) {
-        return resolver.namedProvider(header.card(), entry.resource(), header.author()).stream()
-                .allMatch(relationship.provider()::equals);
+        return resolver
+                .namedProvider(header.card(), entry.resource(), SiteTag.authorOf(header.author(), entry.resource()))
+                .stream()
+                .allMatch(provider::equals);
+    }
+
+    private Participant providerOf(CardEntry entry) {
+        return SiteTag.providerOf(relationship.provider(), entry.resource());
     }
 
     private boolean isInRelationship(CardEntry earlier) {
         if (earlier.version().isEmpty()) {
             return true;
+        }
+        if (!providerOf(earlier).equals(provider)) {
+            return false;
         }
         Header stored = continued.headerOf(earlier);
         Relationship own = continued.relationshipOf(earlier, header.author());

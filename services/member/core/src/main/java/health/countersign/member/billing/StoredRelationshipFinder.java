@@ -5,6 +5,7 @@ import health.countersign.domain.ChangeId;
 import health.countersign.domain.Epoch;
 import health.countersign.domain.Header;
 import health.countersign.domain.OrganizationId;
+import health.countersign.domain.Participant;
 import health.countersign.domain.Relationship;
 import health.countersign.member.card.PayerAudience;
 import health.countersign.member.card.RestrictedEntryAccess;
@@ -12,6 +13,7 @@ import health.countersign.member.identity.LocalMember;
 import health.countersign.member.relationship.PayerSpecificEntries;
 import health.countersign.member.relationship.ProviderFinder;
 import health.countersign.member.relationship.RelationshipResolver;
+import health.countersign.rules.resource.SiteTag;
 import health.countersign.store.engine.SqlSession;
 import java.util.Collection;
 import java.util.HashMap;
@@ -51,20 +53,21 @@ public final class StoredRelationshipFinder {
     Relationship of(ChangeId version, JsonNode resource, OrganizationId writer) {
         Header header = headerOf(version);
         return header.relationship().orElseGet(() -> {
-            OrganizationId provider = new ProviderFinder(epoch, session, resolver, header.card())
+            Participant author = Participant.of(header.author());
+            Participant provider = new ProviderFinder(epoch, session, resolver, header.card())
                     .find(
                             resource,
-                            header.author(),
+                            author,
                             visit -> Optional.ofNullable(
                                     citedVisits.headers(version).get(visit.id())))
-                    .orElse(header.author());
+                    .orElse(author);
             if (!PayerSpecificEntries.REQUEST_TYPES.contains(
                     resource.path("resourceType").asText())) {
                 return resolver.withPayer(header.card(), resource, provider);
             }
             boolean mayRespond = header.audience().isEmpty() && new PayerAudience(epoch).readsOnlyOwnClaims(writer);
             return new Relationship(
-                    provider,
+                    provider.member(),
                     resolver.payerOf(header.card(), resource, () -> List.of(header))
                             .or(() -> Optional.of(writer).filter(_ -> mayRespond)));
         });
@@ -74,8 +77,8 @@ public final class StoredRelationshipFinder {
      * Returns the provider's offices that may read the successors of some versions. If the provider has no known
      * office, an office keeps the bills that it has written.
      */
-    Set<OrganizationId> officesFor(Relationship relationship, Collection<ChangeId> versions) {
-        List<OrganizationId> offices = resolver.offices().officesOf(relationship.provider(), epoch.members());
+    Set<OrganizationId> officesFor(Participant provider, Collection<ChangeId> versions) {
+        List<OrganizationId> offices = resolver.offices().officesOf(provider, epoch.members());
         return offices.isEmpty()
                 ? versions.stream()
                         .map(version -> headerOf(version).author())
@@ -90,6 +93,7 @@ public final class StoredRelationshipFinder {
     public boolean isFollowedBy(OrganizationId member, ChangeId version, JsonNode bill) {
         Relationship relationship = of(version, bill, member);
         return relationship.sides().contains(member)
-                || officesFor(relationship, List.of(version)).contains(member);
+                || officesFor(SiteTag.providerOf(relationship.provider(), bill), List.of(version))
+                        .contains(member);
     }
 }

@@ -45,6 +45,7 @@ public record MissingBillingEntryDetector(SqlSession session, CardId card) {
 
     private boolean concerns(Header header, LocalMember self) {
         return header.relationship().stream()
-                .allMatch(sides -> new OfficeFinder(self.epoch(), session).isOffice(self.id(), sides.provider()));
+                .allMatch(
+                        sides -> new OfficeFinder(self.epoch(), session).isOfficeOn(card, self.id(), sides.provider()));
     }
 }

@@ -13,6 +13,7 @@ import health.countersign.member.identity.LocalMember;
 import health.countersign.member.profile.OfficeFinder;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.ledger.CommittedChangeTable;
+import health.countersign.store.ledger.SiteCardTable;
 import health.countersign.store.proposal.ProposalTable;
 import health.countersign.store.proposal.StoredProposal;
 import java.time.Instant;
@@ -81,8 +82,14 @@ public record RestrictedEntryAccess(LocalMember self, SqlSession session) {
 
     private boolean isNewOffice(Header header, OrganizationId organization, Instant now) {
         OrganizationId provider = header.relationship().orElseThrow().provider();
+        SiteCardTable sites = new SiteCardTable(session);
+        // Only the content names a claim's site. A site's new office could not tell which claims to ask for.
+        boolean isOfMember = self.id().equals(provider)
+                ? sites.ownerOf(ChangeId.of(header)).isEmpty()
+                : sites.withSites(provider, header.card()).size() == 1;
         // A third member's copy of the provider's profile can be out of date.
         return (self.id().equals(provider) || self.id().equals(organization))
+                && isOfMember
                 && new OfficeFinder(self.epoch(), session).isOffice(organization, provider)
                 && !CardRestrictions.forAuthor(session, header.card(), now, Set.of())
                         .applyTo(organization);

@@ -203,7 +203,9 @@ public record BillableVisitFinder(LocalMember self, SqlSession session, Instant 
     private Predicate<PastVisit> isWrittenBy(OrganizationId author) {
         return visit -> new ResourceRepository(session)
                 .versions(visit.resource).stream()
-                        .anyMatch(version -> version.author().equals(author));
+                        .anyMatch(version -> version.author().equals(author)
+                                && (session.site().isEmpty()
+                                        || version.writtenBy().site().equals(session.site())));
     }
 
     private Predicate<PastVisit> namesProvider(String provider) {

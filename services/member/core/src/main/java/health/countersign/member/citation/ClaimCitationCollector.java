@@ -5,6 +5,7 @@ import health.countersign.domain.Citation;
 import health.countersign.domain.Confidentiality;
 import health.countersign.domain.DisclosableField;
 import health.countersign.domain.Section;
+import health.countersign.domain.SiteId;
 import health.countersign.member.card.CardRestrictions;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.member.runtime.StoreExecutor;
@@ -14,13 +15,16 @@ import health.countersign.platform.auth.PeerServiceCallDependencies;
 import health.countersign.platform.http.Cancellation;
 import health.countersign.platform.http.ProblemException;
 import health.countersign.rules.resource.RequiredCitationFinder;
+import health.countersign.rules.resource.SiteTag;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.EntryTable;
 import health.countersign.store.ledger.CardTable;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -39,12 +43,14 @@ public final class ClaimCitationCollector {
     private final LocalMember self;
     private final StoreExecutor store;
     private final Optional<PeerCitationService> peers;
-    private final CitedContentCache contents = new CitedContentCache();
+    private final CitedContentCache contents;
 
-    private ClaimCitationCollector(LocalMember self, StoreExecutor store, Optional<PeerCitationService> peers) {
+    private ClaimCitationCollector(
+            LocalMember self, StoreExecutor store, Optional<PeerCitationService> peers, CitedContentCache contents) {
         this.self = self;
         this.store = store;
         this.peers = peers;
+        this.contents = contents;
     }
 
     /**
@@ -59,7 +65,15 @@ public final class ClaimCitationCollector {
             Optional<PeerServiceCallDependencies> outbound,
             String scope) {
         return new ClaimCitationCollector(
-                self, store, outbound.map(context -> new PeerCitationService(vertx, context, scope)));
+                self,
+                store,
+                outbound.map(context -> new PeerCitationService(vertx, context, scope)),
+                new CitedContentCache());
+    }
+
+    /** Returns a collector that cites and compares only the entries that a site reads, or all if the site is empty. */
+    public ClaimCitationCollector forSite(Optional<SiteId> site) {
+        return new ClaimCitationCollector(self, store.forSite(site), peers, contents);
     }
 
     /** Completes the submissions of one client request. */
@@ -98,8 +112,17 @@ public final class ClaimCitationCollector {
 
     /** Marks the entries that state restricted facts in submissions that repeat committed entries. */
     public Future<List<Submission>> reassess(List<Submission> committed, Instant now) {
-        ClaimConfidentialityAssessor assessor = assessor(Optional.empty(), Cancellation.NEVER, now);
-        return SequentialFutures.map(committed, submission -> assessor.assess(submission, Set.of(), true));
+        Map<Optional<SiteId>, ClaimConfidentialityAssessor> assessors = new HashMap<>();
+        return SequentialFutures.map(
+                committed,
+                submission -> assessors
+                        .computeIfAbsent(
+                                SiteTag.providerOf(
+                                                self.id(),
+                                                submission.resources().getFirst())
+                                        .site(),
+                                site -> forSite(site).assessor(Optional.empty(), Cancellation.NEVER, now))
+                        .assess(submission, Set.of(), true));
     }
 
     private ClaimConfidentialityAssessor assessor(Optional<String> purpose, Cancellation cancellation, Instant now) {

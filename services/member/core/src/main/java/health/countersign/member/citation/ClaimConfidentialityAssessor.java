@@ -138,7 +138,8 @@ final class ClaimConfidentialityAssessor {
                 level,
                 Stream.concat(Stream.of(card), changes.stream().map(Header::card))
                         .distinct()
-                        .filter(shared -> self.shares(session, shared, id)
+                        .filter(shared -> session.site().isEmpty()
+                                && self.shares(session, shared, id)
                                 && offices.officesOf(id, shared, level).contains(self.id()))
                         .findFirst());
     }

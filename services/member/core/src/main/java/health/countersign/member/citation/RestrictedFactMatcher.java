@@ -116,7 +116,15 @@ public final class RestrictedFactMatcher {
             throw Problems.forbidden("Only the card's billing office may ask whether a claim is confidential. If the"
                     + " card has several billing offices, a Consent must name one as a reader of restricted entries.");
         }
-        return new RestrictedFactMatcher(offices.session(), own).match(check);
+        // The office of one site must not try out codes against the entries of another, which leave a doubt.
+        boolean hasOthers = own.values().removeIf(header -> !offices.billsFor(requester, header, card));
+        Optional<ConfidentialCare> doubt =
+                Optional.of(new ConfidentialCare(level, Set.of(), false)).filter(_ -> hasOthers && !check.committed());
+        return new RestrictedFactMatcher(offices.session(), own)
+                .match(check).stream()
+                        .map(match ->
+                                Stream.concat(match.stream(), doubt.stream()).reduce(ConfidentialCare::merge))
+                        .toList();
     }
 
     private static RestrictedFact fact(SqlSession session, Header header, EntryTable.EntryVersion entry) {

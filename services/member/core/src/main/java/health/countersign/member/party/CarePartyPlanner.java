@@ -195,7 +195,8 @@ public final class CarePartyPlanner {
                 .filter(party -> statusOf(party).map(status -> !status.covers()).orElse(!involved.contains(party)))
                 .filter(party -> involved.stream()
                         .filter(member -> epoch.document().writes(member, Section.IDENTITY))
-                        .noneMatch(provider -> offices.isOffice(party, provider)))
+                        .noneMatch(provider ->
+                                person.cards().stream().anyMatch(card -> offices.isOfficeOn(card, party, provider))))
                 .filter(party -> !isNeeded(party, parties))
                 .toList();
     }

@@ -4,13 +4,14 @@ import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.domain.CardId;
 import health.countersign.domain.Epoch;
 import health.countersign.domain.OrganizationId;
+import health.countersign.domain.Participant;
 import health.countersign.member.card.PayerAudience;
 import health.countersign.member.relationship.RelationshipResolver;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.CurrentResourceVersion;
 import health.countersign.store.entry.ResourceRepository;
-import health.countersign.store.ledger.CardTable;
 import health.countersign.store.ledger.CommittedChangeTable;
+import health.countersign.store.ledger.SiteCardTable;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -42,7 +43,7 @@ public final class CoverageStatementReader {
         ResourceRepository.Content content = resources.content(entry);
         JsonNode coverage = content.tree();
         OrganizationId author = content.author();
-        Optional<OrganizationId> payor = payorOf(entry.card(), coverage, author);
+        Optional<OrganizationId> payor = payorOf(entry.card(), coverage, content.writtenBy());
         PayerAudience payers = new PayerAudience(epoch);
         boolean isDraft = coverage.path("status").asText().equals("draft");
         if (payers.isInsurer(author) && !isDraft && payor.stream().allMatch(author::equals)) {
@@ -66,7 +67,7 @@ public final class CoverageStatementReader {
                                 coverages(version.tree()).stream().anyMatch(earlier -> isSamePolicy(earlier, coverage)))
                         .reduce((_, older) -> older)
                         .map(first -> new CoverageStatement(
-                                payorOf(patient.card(), coverage, first.author()), false, coverage, heightOf(first)))
+                                payorOf(patient.card(), coverage, first.writtenBy()), false, coverage, heightOf(first)))
                         .stream());
     }
 
@@ -83,11 +84,11 @@ public final class CoverageStatementReader {
     }
 
     /** An office need not have accepted a payer id that its provider has. */
-    private Optional<OrganizationId> payorOf(CardId card, JsonNode coverage, OrganizationId author) {
+    private Optional<OrganizationId> payorOf(CardId card, JsonNode coverage, Participant author) {
         return resolver.payorOf(card, coverage, author)
-                .or(() -> new CardTable(resources.session())
+                .or(() -> new SiteCardTable(resources.session())
                         .opener(card)
-                        .filter(provider -> resolver.offices().isOffice(author, provider))
+                        .filter(provider -> resolver.billsFor(author, provider))
                         .flatMap(provider -> resolver.payorOf(card, coverage, provider)));
     }
 

@@ -1,10 +1,12 @@
 package health.countersign.member.party;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import health.countersign.domain.ConsortiumDocument;
 import health.countersign.domain.Epoch;
 import health.countersign.domain.Organization;
 import health.countersign.domain.OrganizationId;
+import health.countersign.domain.Participant;
 import health.countersign.domain.Parties;
 import health.countersign.domain.Role;
 import health.countersign.domain.Section;
@@ -13,7 +15,7 @@ import health.countersign.rules.resource.SiteTag;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Supplier;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -29,10 +31,13 @@ public final class DefaultPartySelector {
      * section or that a policy needs. Without one, a referenced member replaces a partner that has the same roles,
      * unless that partner writes the identity section.
      *
-     * @param offices supplies the author's billing offices
+     * @param offices returns the billing offices of the author, or of the site for which it writes
      */
     public static Parties of(
-            Epoch epoch, Supplier<List<OrganizationId>> offices, OrganizationId author, List<JsonNode> resources) {
+            Epoch epoch,
+            Function<Participant, List<OrganizationId>> offices,
+            OrganizationId author,
+            List<JsonNode> resources) {
         ConsortiumDocument document = epoch.document();
         if (document.partners().isEmpty() && epoch.sharing().isEmpty()) {
             return epoch.allMemberParties();
@@ -53,14 +58,14 @@ public final class DefaultPartySelector {
                 .filter(partner -> document.writes(partner, Section.IDENTITY))
                 .forEach(parties::add);
         if (epoch.sharing().isPresent()) {
+            parties.addAll(offices.apply(
+                    SiteTag.authorOf(author, resources.isEmpty() ? MissingNode.getInstance() : resources.getFirst())));
             // A host's offices do not work for its sites, so they are parties only if a policy needs them.
-            if (resources.stream().noneMatch(SiteTag::isIn)) {
-                parties.addAll(offices.get());
-            }
             addNeeded(
                     epoch,
                     author,
-                    Stream.concat(partners.stream(), offices.get().stream()).toList(),
+                    Stream.concat(partners.stream(), offices.apply(Participant.of(author)).stream())
+                            .toList(),
                     parties);
         } else {
             Set<Set<Role>> coveredRoles =

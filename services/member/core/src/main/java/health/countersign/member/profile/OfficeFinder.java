@@ -1,11 +1,13 @@
 package health.countersign.member.profile;
 
+import health.countersign.domain.CardId;
 import health.countersign.domain.Epoch;
-import health.countersign.domain.MemberProfile;
 import health.countersign.domain.Organization;
 import health.countersign.domain.OrganizationId;
+import health.countersign.domain.Participant;
 import health.countersign.domain.Role;
 import health.countersign.store.engine.SqlSession;
+import health.countersign.store.ledger.SiteCardTable;
 import java.util.List;
 import java.util.Optional;
 
@@ -13,10 +15,12 @@ import java.util.Optional;
 public final class OfficeFinder {
     private final Epoch epoch;
     private final ProfileRepository profiles;
+    private final SiteCardTable sites;
 
     public OfficeFinder(Epoch epoch, SqlSession session) {
         this.epoch = epoch;
         this.profiles = new ProfileRepository(epoch, session);
+        this.sites = new SiteCardTable(session);
     }
 
     /**
@@ -24,13 +28,16 @@ public final class OfficeFinder {
      * only one among its partners, or else the consortium's only one. A card's only office can be a competitor's.
      */
     public List<OrganizationId> officesOf(OrganizationId provider, List<OrganizationId> parties) {
-        List<OrganizationId> listed = profiles.acceptedBy(provider)
-                .getOrDefault(provider, MemberProfile.EMPTY)
-                .offices();
-        if (!listed.isEmpty()) {
+        return officesOf(Participant.of(provider), parties);
+    }
+
+    /** Works like {@link #officesOf(OrganizationId, List)}. A site has only the offices that its own profile lists. */
+    public List<OrganizationId> officesOf(Participant provider, List<OrganizationId> parties) {
+        List<OrganizationId> listed = profiles.of(provider).offices();
+        if (!listed.isEmpty() || provider.site().isPresent()) {
             return listed.stream().filter(parties::contains).toList();
         }
-        return onlyOfficeAmong(epoch.document().partners().getOrDefault(provider, List.of()))
+        return onlyOfficeAmong(epoch.document().partners().getOrDefault(provider.member(), List.of()))
                 .or(() -> onlyOfficeAmong(epoch.members()))
                 .filter(parties::contains)
                 .stream()
@@ -40,6 +47,12 @@ public final class OfficeFinder {
     /** Returns whether a member is one of a provider's billing offices, on any card. */
     public boolean isOffice(OrganizationId member, OrganizationId provider) {
         return !officesOf(provider, List.of(member)).isEmpty();
+    }
+
+    /** Returns whether a member is a billing office of a provider, or of one of that provider's sites on a card. */
+    public boolean isOfficeOn(CardId card, OrganizationId member, OrganizationId provider) {
+        return sites.withSites(provider, card).stream()
+                .anyMatch(each -> !officesOf(each, List.of(member)).isEmpty());
     }
 
     /** Returns the only one of some members that does nothing but billing. */

@@ -5,6 +5,7 @@ import health.countersign.domain.CardId;
 import health.countersign.domain.Epoch;
 import health.countersign.domain.MemberProfile;
 import health.countersign.domain.OrganizationId;
+import health.countersign.domain.Participant;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.ResourceRepository;
 import health.countersign.store.ledger.MissingContentTable;
@@ -14,31 +15,40 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Reads the profiles of members from the founding document and the directories. An instance serves one request. */
+/** Reads the profiles of members and sites from the founding document and the directories, for one request. */
 public final class ProfileRepository {
     private final Epoch epoch;
     private final ResourceRepository resources;
-    private final Map<OrganizationId, Map<OrganizationId, MemberProfile>> cache = new HashMap<>();
+    private final Map<Participant, Map<Participant, MemberProfile>> cache = new HashMap<>();
 
     public ProfileRepository(Epoch epoch, SqlSession session) {
         this.epoch = epoch;
         this.resources = new ResourceRepository(session);
     }
 
-    /** Returns the profiles that apply for a member: its own, and those that it has accepted. */
-    public Map<OrganizationId, MemberProfile> acceptedBy(OrganizationId member) {
-        return cache.computeIfAbsent(member, this::load);
+    /** Returns the profiles that apply for a member or a site: its own, and those that it has accepted. */
+    public Map<Participant, MemberProfile> acceptedBy(Participant owner) {
+        // Loading a site also caches its host, which computeIfAbsent would not allow.
+        if (!cache.containsKey(owner)) {
+            cache.put(owner, load(owner));
+        }
+        return cache.get(owner);
+    }
+
+    /** Returns the identifiers and offices of a member or a site. */
+    public MemberProfile of(Participant owner) {
+        return acceptedBy(owner).getOrDefault(owner, MemberProfile.EMPTY);
     }
 
     /**
-     * Returns the profiles that apply for a member if it stores the given resource. They replace the founding profiles
-     * of the same members.
+     * Returns the profiles that apply for a member or a site if the given resource is its profile. They replace the
+     * founding profiles of the same members or, for a site, the members' profiles that apply for its host.
      *
      * @throws IllegalArgumentException if the resource is not a valid profile
      */
-    public Map<OrganizationId, MemberProfile> statedIn(JsonNode resource, OrganizationId owner) {
+    public Map<Participant, MemberProfile> statedIn(JsonNode resource, Participant owner) {
         ProfileResource stored = new ProfileResource(resource);
-        Map<OrganizationId, MemberProfile> profiles = new HashMap<>(founding());
+        Map<Participant, MemberProfile> profiles = inherited(owner);
         profiles.putAll(stored.accepted());
         if (stored.hasOwn()) {
             profiles.put(owner, stored.own());
@@ -48,7 +58,7 @@ public final class ProfileRepository {
 
     /** Returns the ids of the members that a provider prefers as substitutes in a rescue, in order. */
     public List<String> substitutesOf(OrganizationId provider) {
-        return stored(provider)
+        return stored(Participant.of(provider))
                 .map(ProfileResource::new)
                 .map(ProfileResource::substitutes)
                 .orElse(List.of());
@@ -57,7 +67,7 @@ public final class ProfileRepository {
     /** Returns whether a provider takes part in lookups. While a part of its directory is missing, it does not. */
     public boolean isDiscoverable(OrganizationId provider) {
         return !new MissingContentTable(resources.session()).isAwaited(CardId.directoryOf(provider))
-                && stored(provider).map(ProfileResource::new).stream()
+                && stored(Participant.of(provider)).map(ProfileResource::new).stream()
                         .flatMap(profile -> profile.discovery().stream())
                         .allMatch("on"::equals);
     }
@@ -71,22 +81,36 @@ public final class ProfileRepository {
                 .isPresent();
     }
 
-    private Optional<JsonNode> stored(OrganizationId member) {
+    private Optional<JsonNode> stored(Participant owner) {
         return resources
-                .onCard(CardId.directoryOf(member), Optional.of(ProfileResource.TYPE), ProfileResource.idOf(member))
+                .onCard(
+                        CardId.directoryOf(owner.member()),
+                        Optional.of(ProfileResource.TYPE),
+                        ProfileResource.entryIdOf(owner))
                 .map(resources::tree);
     }
 
-    private Map<OrganizationId, MemberProfile> load(OrganizationId member) {
+    private Map<Participant, MemberProfile> load(Participant owner) {
         try {
-            return stored(member).map(resource -> statedIn(resource, member)).orElseGet(this::founding);
+            return stored(owner).map(resource -> statedIn(resource, owner)).orElseGet(() -> inherited(owner));
         } catch (IllegalArgumentException _) {
             // A service of release 0.5.0 stores a profile unchecked. Nobody can tell what an invalid one accepts.
             return Map.of();
         }
     }
 
-    private Map<OrganizationId, MemberProfile> founding() {
-        return epoch.all().getFirst().document().profiles();
+    private Map<Participant, MemberProfile> inherited(Participant owner) {
+        Map<Participant, MemberProfile> profiles = new HashMap<>();
+        if (owner.site().isPresent()) {
+            profiles.putAll(acceptedBy(Participant.of(owner.member())));
+            profiles.keySet().removeIf(other -> other.site().isPresent());
+        } else {
+            epoch.all()
+                    .getFirst()
+                    .document()
+                    .profiles()
+                    .forEach((member, profile) -> profiles.put(Participant.of(member), profile));
+        }
+        return profiles;
     }
 }

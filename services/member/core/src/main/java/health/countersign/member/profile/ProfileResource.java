@@ -4,13 +4,15 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.domain.MemberProfile;
 import health.countersign.domain.OrganizationId;
+import health.countersign.domain.Participant;
+import health.countersign.rules.resource.Site;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * The Organization resource in which a member keeps its profile. All values are extensions, because an import would
+ * The Organization resource in which a member keeps its profile, or that of a site. All values are extensions, because an import would
  * otherwise take the resource for a provider with the same identifier, and update it.
  */
 public record ProfileResource(JsonNode resource) {
@@ -36,6 +38,11 @@ public record ProfileResource(JsonNode resource) {
         return id.substring(0, Math.min(id.length(), MAX_ID_LENGTH));
     }
 
+    /** Returns the id of a member's or a site's profile in the member's directory. */
+    public static String entryIdOf(Participant owner) {
+        return owner.site().map(Site::entryId).orElseGet(() -> idOf(owner.member()));
+    }
+
     /** Returns whether an entry of a member's directory is its profile. */
     public static boolean isProfile(OrganizationId owner, String type, String id) {
         return type.equals(TYPE) && id.equals(idOf(owner));
@@ -56,15 +63,15 @@ public record ProfileResource(JsonNode resource) {
     }
 
     /**
-     * Returns the identifiers of other members that the owner has accepted.
+     * Returns the identifiers of other members and sites that the owner has accepted.
      *
      * @throws IllegalArgumentException if a value is blank, or an extension does not name exactly one further member
      */
-    public Map<OrganizationId, MemberProfile> accepted() {
-        Map<OrganizationId, MemberProfile> accepted = new HashMap<>();
+    public Map<Participant, MemberProfile> accepted() {
+        Map<Participant, MemberProfile> accepted = new HashMap<>();
         extensions(resource, ACCEPTED).forEach(extension -> {
             List<String> members = values(extension, MEMBER);
-            if (members.size() != 1 || accepted.put(new OrganizationId(members.getFirst()), read(extension)) != null) {
+            if (members.size() != 1 || accepted.put(Participant.parse(members.getFirst()), read(extension)) != null) {
                 throw new IllegalArgumentException("each accepted profile must name one member, and a different one");
             }
         });
@@ -87,8 +94,8 @@ public record ProfileResource(JsonNode resource) {
                 .toList();
     }
 
-    /** Returns a copy of the resource that accepts exactly the given identifiers for a member. */
-    public ObjectNode accepting(OrganizationId member, MemberProfile profile) {
+    /** Returns a copy of the resource that accepts exactly the given identifiers for a member or a site. */
+    public ObjectNode accepting(Participant member, MemberProfile profile) {
         ObjectNode copy = resource.deepCopy();
         copy.withArrayProperty(EXTENSION)
                 .removeIf(extension -> extension.path("url").asText().equals(ACCEPTED)

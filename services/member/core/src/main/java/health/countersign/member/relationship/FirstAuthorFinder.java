@@ -4,11 +4,14 @@ import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.Header;
 import health.countersign.domain.OrganizationId;
+import health.countersign.domain.Participant;
 import health.countersign.member.card.RestrictedEntryAccess;
 import health.countersign.store.engine.SqlSession;
+import health.countersign.store.entry.EntryTable;
 import health.countersign.store.entry.VersionHistoryReader;
 import health.countersign.store.ledger.MissingContentTable;
 import health.countersign.store.ledger.PartialCardTable;
+import health.countersign.store.ledger.SiteCardTable;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;
@@ -23,29 +26,41 @@ public record FirstAuthorFinder(SqlSession session) {
      * @param cited the header of the version that a claim cites
      */
     public Optional<OrganizationId> ofVisit(CardId card, String visit, Optional<Header> cited) {
+        return creationOfVisit(card, visit, cited).map(Header::author);
+    }
+
+    private Optional<Header> creationOfVisit(CardId card, String visit, Optional<Header> cited) {
         return new VersionHistoryReader(session)
                 .first(card, "Encounter", visit)
                 .flatMap(version -> RestrictedEntryAccess.findHeader(session, version.change()))
                 .filter(this::isCreation)
-                .or(() -> cited.filter(FirstAuthorFinder::updatesNothing))
-                .map(Header::author);
+                .or(() -> cited.filter(FirstAuthorFinder::updatesNothing));
     }
 
     /**
-     * Returns the members that may have recorded a visit. An office cannot read the visit, and knows only the headers
+     * Returns the members and sites that may have recorded a visit. An office cannot read the visit, and knows only the headers
      * of the cited version and of the changes that it builds on.
      */
-    Set<OrganizationId> candidatesOfVisit(CardId card, String visit, Optional<Header> cited) {
-        return ofVisit(card, visit, cited).map(Set::of).orElseGet(() -> authorsUpTo(cited));
+    public Set<Participant> candidatesOfVisit(CardId card, String visit, Optional<Header> cited) {
+        return creationOfVisit(card, visit, cited).map(this::authorsOf).orElseGet(() -> authorsUpTo(cited));
     }
 
-    private Set<OrganizationId> authorsUpTo(Optional<Header> latest) {
-        Set<OrganizationId> authors = new HashSet<>();
+    /** Only the content tells a host and its sites apart. */
+    private Set<Participant> authorsOf(Header header) {
+        SiteCardTable sites = new SiteCardTable(session);
+        ChangeId change = ChangeId.of(header);
+        return new EntryTable(session).contains(change)
+                ? Set.of(new Participant(header.author(), sites.siteOf(change)))
+                : Set.copyOf(sites.withSites(header.author(), header.card()));
+    }
+
+    private Set<Participant> authorsUpTo(Optional<Header> latest) {
+        Set<Participant> authors = new HashSet<>();
         Set<ChangeId> seen = new HashSet<>();
         Deque<Header> unread = new ArrayDeque<>(latest.stream().toList());
         while (!unread.isEmpty()) {
             Header header = unread.remove();
-            authors.add(header.author());
+            authors.addAll(authorsOf(header));
             header.contentTouches().stream()
                     .flatMap(touch -> touch.base().stream())
                     .filter(seen::add)

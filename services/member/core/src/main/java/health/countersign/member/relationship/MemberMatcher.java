@@ -7,8 +7,11 @@ import health.countersign.domain.Epoch;
 import health.countersign.domain.MemberProfile;
 import health.countersign.domain.Organization;
 import health.countersign.domain.OrganizationId;
+import health.countersign.domain.Participant;
+import health.countersign.domain.SiteId;
 import health.countersign.fhir.value.FieldPath;
 import health.countersign.rules.resource.MemberReferenceResolver;
+import health.countersign.rules.resource.Site;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -19,11 +22,11 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Matches the identifiers and names of an organization with the members. A match with several members is no match.
+ * Matches the identifiers and names of an organization with the members and sites. Several matches are no match.
  *
  * @param accepted the profiles that apply, besides the members' ids and names
  */
-record MemberMatcher(Epoch epoch, Map<OrganizationId, MemberProfile> accepted) {
+record MemberMatcher(Epoch epoch, Map<Participant, MemberProfile> accepted) {
     /** The systems of NAIC company codes and of tax ids. An NAIC code has five digits, like most payer ids. */
     private static final Set<String> OTHER_SYSTEMS =
             Set.of("urn:oid:2.16.840.1.113883.6.300", "urn:oid:2.16.840.1.113883.4.4");
@@ -40,7 +43,7 @@ record MemberMatcher(Epoch epoch, Map<OrganizationId, MemberProfile> accepted) {
 
     /** Returns the insurer that a Reference and its target name. A stated member id can also be that of a provider. */
     Optional<OrganizationId> payer(List<JsonNode> party) {
-        return match(party, Organization::isInsurer, MemberProfile::payerIds)
+        return only(matches(party, Organization::isInsurer, MemberProfile::payerIds))
                 .filter(member -> !hasForeignPayerId(party, member));
     }
 
@@ -75,24 +78,57 @@ record MemberMatcher(Epoch epoch, Map<OrganizationId, MemberProfile> accepted) {
         return identifier.path("type").findValuesAsText("code").contains(code);
     }
 
-    /** Returns the provider that a Reference and its target name. */
-    Optional<OrganizationId> provider(List<JsonNode> party) {
-        return match(party, Organization::isProvider, MemberProfile::npis);
+    /**
+     * Returns the provider that a Reference and its target name. A site is more specific than its host.
+     *
+     * @param sites the sites that can be named otherwise than by their id
+     */
+    Optional<Participant> provider(List<JsonNode> party, List<Site> sites) {
+        List<SiteId> stated = party.stream()
+                .flatMap(MemberMatcher::identifiersOf)
+                .flatMap(identifier -> Site.identifiedBy(identifier).stream())
+                .toList();
+        if (!stated.isEmpty()) {
+            return only(stated.stream().map(Participant::at));
+        }
+        List<OrganizationId> members =
+                matches(party, Organization::isProvider, MemberProfile::npis).toList();
+        boolean statesMember =
+                party.stream().anyMatch(part -> statedMemberId(part).isPresent());
+        List<SiteId> named = sites.stream()
+                .filter(site -> !statesMember || members.contains(site.id().host()))
+                .filter(site -> party.stream().anyMatch(part -> namesSite(part, site)))
+                .map(Site::id)
+                .toList();
+        return only(Stream.concat(
+                named.stream().map(Participant::at),
+                members.stream()
+                        .filter(member -> named.stream().map(SiteId::host).noneMatch(member::equals))
+                        .map(Participant::of)));
     }
 
-    private Optional<OrganizationId> match(
+    private boolean namesSite(JsonNode part, Site site) {
+        MemberProfile profile = accepted.getOrDefault(Participant.at(site.id()), MemberProfile.EMPTY);
+        return hasName(part, site.name(), profile)
+                || identifiersOf(part)
+                        .map(identifier -> identifier.path("value").asText())
+                        .anyMatch(value -> value.equals(site.id().value())
+                                || profile.npis().contains(value));
+    }
+
+    private Stream<OrganizationId> matches(
             List<JsonNode> party, Predicate<Organization> hasRole, Function<MemberProfile, List<String>> identifiers) {
         List<String> stated =
                 party.stream().flatMap(part -> statedMemberId(part).stream()).toList();
         if (!stated.isEmpty()) {
-            return only(
-                    epoch.members().stream().filter(member -> stated.stream().allMatch(member.value()::equals)));
+            return epoch.members().stream().filter(member -> stated.stream().allMatch(member.value()::equals));
         }
-        return only(epoch.document().organizations().stream()
+        return epoch.document().organizations().stream()
                 .filter(hasRole)
                 .filter(member -> party.stream()
-                        .anyMatch(part -> hasIdentifier(part, member, identifiers) || hasName(part, member)))
-                .map(Organization::id));
+                        .anyMatch(part -> hasIdentifier(part, member, identifiers)
+                                || hasName(part, member.name(), profileOf(member))))
+                .map(Organization::id);
     }
 
     private boolean hasIdentifier(JsonNode part, Organization member, Function<MemberProfile, List<String>> known) {
@@ -105,19 +141,18 @@ record MemberMatcher(Epoch epoch, Map<OrganizationId, MemberProfile> accepted) {
                                 || known.apply(profileOf(member)).contains(value));
     }
 
-    private boolean hasName(JsonNode part, Organization member) {
+    private static boolean hasName(JsonNode part, String own, MemberProfile profile) {
         return Stream.of("display", "name")
                 .map(field -> part.path(field).asText())
-                .anyMatch(name -> name.equalsIgnoreCase(member.name())
-                        || profileOf(member).hasAlias(name));
+                .anyMatch(name -> name.equalsIgnoreCase(own) || profile.hasAlias(name));
     }
 
     private MemberProfile profileOf(Organization member) {
-        return accepted.getOrDefault(member.id(), MemberProfile.EMPTY);
+        return accepted.getOrDefault(Participant.of(member.id()), MemberProfile.EMPTY);
     }
 
-    static Optional<OrganizationId> only(Stream<OrganizationId> members) {
-        List<OrganizationId> distinct = members.distinct().toList();
+    static <T> Optional<T> only(Stream<T> members) {
+        List<T> distinct = members.distinct().toList();
         return distinct.size() == 1 ? Optional.of(distinct.getFirst()) : Optional.empty();
     }
 }

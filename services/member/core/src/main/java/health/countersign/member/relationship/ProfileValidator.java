@@ -5,6 +5,7 @@ import health.countersign.domain.Epoch;
 import health.countersign.domain.MemberProfile;
 import health.countersign.domain.Organization;
 import health.countersign.domain.OrganizationId;
+import health.countersign.domain.Participant;
 import health.countersign.domain.Role;
 import health.countersign.member.profile.ProfileRepository;
 import health.countersign.member.profile.ProfileResource;
@@ -14,17 +15,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Checks a member's profile before it is signed. Other members do not review it, because it binds only its owner. */
+/** Checks a member's or a site's profile before it is signed. Nobody reviews it, because it binds only its owner. */
 public record ProfileValidator(Epoch epoch, SqlSession session) {
     /** Fails with 422 {@code profile-invalid} if the profile is malformed, or gives an identifier to two members. */
-    public void validate(JsonNode resource, OrganizationId owner) {
+    public void validate(JsonNode resource, Participant owner) {
         Optional<String> fault;
         try {
-            Map<OrganizationId, MemberProfile> profiles =
-                    new ProfileRepository(epoch, session).statedIn(resource, owner);
+            Map<Participant, MemberProfile> profiles = new ProfileRepository(epoch, session).statedIn(resource, owner);
             fault = findUnknownMember(profiles)
                     .or(() -> findUnfitOffice(new ProfileResource(resource).own()))
-                    .or(() -> findInvalidSharing(new ProfileResource(resource), owner))
+                    .or(() -> findInvalidSharing(new ProfileResource(resource), owner.member()))
                     .or(() -> MemberProfile.findConflict(profiles))
                     .or(() -> findTakenName(profiles));
         } catch (IllegalArgumentException invalid) {
@@ -36,11 +36,11 @@ public record ProfileValidator(Epoch epoch, SqlSession session) {
         }
     }
 
-    private Optional<String> findUnknownMember(Map<OrganizationId, MemberProfile> profiles) {
+    private Optional<String> findUnknownMember(Map<Participant, MemberProfile> profiles) {
         return profiles.keySet().stream()
-                .filter(member -> epoch.currentOrFormerMember(member).isEmpty())
+                .filter(owner -> epoch.currentOrFormerMember(owner.member()).isEmpty())
                 .findFirst()
-                .map("%s is not a member"::formatted);
+                .map(owner -> owner.member() + " is not a member");
     }
 
     private Optional<String> findUnfitOffice(MemberProfile own) {
@@ -66,10 +66,11 @@ public record ProfileValidator(Epoch epoch, SqlSession session) {
                 .map("the substitute %s is not another member with the role medical"::formatted);
     }
 
-    private Optional<String> findTakenName(Map<OrganizationId, MemberProfile> profiles) {
+    private Optional<String> findTakenName(Map<Participant, MemberProfile> profiles) {
         return profiles.entrySet().stream()
                 .flatMap(profile -> epoch.document().organizations().stream()
-                        .filter(other -> !other.id().equals(profile.getKey()) && names(profile.getValue(), other))
+                        .filter(other -> !Participant.of(other.id()).equals(profile.getKey())
+                                && names(profile.getValue(), other))
                         .map(other -> "the profile of %s has the id or the name of %s"
                                 .formatted(profile.getKey(), other.id())))
                 .findFirst();

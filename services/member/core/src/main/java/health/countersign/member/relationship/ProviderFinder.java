@@ -5,11 +5,13 @@ import health.countersign.domain.CardId;
 import health.countersign.domain.Epoch;
 import health.countersign.domain.Header;
 import health.countersign.domain.OrganizationId;
+import health.countersign.domain.Participant;
 import health.countersign.domain.Role;
 import health.countersign.fhir.value.FhirReference;
 import health.countersign.fhir.value.FoundReference;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.ledger.CardTable;
+import health.countersign.store.ledger.SiteCardTable;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -18,18 +20,18 @@ import java.util.stream.Stream;
 /** Finds the provider of an entry that continues no other entry. */
 public record ProviderFinder(Epoch epoch, SqlSession session, RelationshipResolver resolver, CardId card) {
     /**
-     * Returns the member that the entry names, or else the one that has recorded the billed visit. A practice that
-     * names neither bills for itself. Returns empty if several members may have recorded the visit.
+     * Returns the member or site that the entry names, or else the one that has recorded the billed visit. A practice that
+     * names neither bills for itself. Returns empty if several providers may have recorded the visit.
      *
      * @param cited looks up the header of the cited version of a visit
      */
-    public Optional<OrganizationId> find(
-            JsonNode entry, OrganizationId author, Function<FhirReference, Optional<Header>> cited) {
+    public Optional<Participant> find(
+            JsonNode entry, Participant author, Function<FhirReference, Optional<Header>> cited) {
         return resolver.namedProvider(card, entry, author).or(() -> {
-            Set<OrganizationId> recorders = recordersOfVisit(entry, cited);
-            Optional<OrganizationId> served =
+            Set<Participant> recorders = recordersOfVisit(entry, cited);
+            Optional<Participant> served =
                     MemberMatcher.only(recorders.stream().filter(recorder -> resolver.billsFor(author, recorder)));
-            if (served.isPresent() || treatsPatients(author)) {
+            if (served.isPresent() || treatsPatients(author.member())) {
                 return served.or(() -> Optional.of(author));
             }
             return recorders.isEmpty()
@@ -38,7 +40,7 @@ public record ProviderFinder(Epoch epoch, SqlSession session, RelationshipResolv
         });
     }
 
-    private Set<OrganizationId> recordersOfVisit(JsonNode entry, Function<FhirReference, Optional<Header>> cited) {
+    private Set<Participant> recordersOfVisit(JsonNode entry, Function<FhirReference, Optional<Header>> cited) {
         return Stream.of("item.encounter", "context")
                 .flatMap(path -> FoundReference.at(entry, path))
                 .map(FoundReference::reference)
@@ -48,13 +50,14 @@ public record ProviderFinder(Epoch epoch, SqlSession session, RelationshipResolv
                 .orElse(Set.of());
     }
 
-    /** Returns the only party of the card that an office bills for. */
-    private Optional<OrganizationId> onlyClientOf(OrganizationId office) {
+    /** Returns the only party or site of the card that an office bills for. */
+    private Optional<Participant> onlyClientOf(Participant office) {
         return MemberMatcher.only(new CardTable(session)
                 .expectedParties(card).stream()
                         .flatMap(parties -> epoch.members(parties).stream())
-                        .filter(party ->
-                                treatsPatients(party) && resolver.offices().isOffice(office, party)));
+                        .filter(this::treatsPatients)
+                        .flatMap(party -> new SiteCardTable(session).withSites(party, card).stream())
+                        .filter(provider -> resolver.billsFor(office, provider)));
     }
 
     private boolean treatsPatients(OrganizationId member) {

@@ -5,17 +5,23 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import health.countersign.domain.CardId;
 import health.countersign.domain.Epoch;
 import health.countersign.domain.Header;
+import health.countersign.domain.MemberProfile;
 import health.countersign.domain.OrganizationId;
+import health.countersign.domain.Participant;
 import health.countersign.domain.Relationship;
 import health.countersign.domain.Section;
 import health.countersign.member.card.PayerAudience;
 import health.countersign.member.card.RestrictedEntryAccess;
 import health.countersign.member.profile.OfficeFinder;
 import health.countersign.member.profile.ProfileRepository;
+import health.countersign.member.profile.SiteDirectory;
+import health.countersign.rules.resource.Site;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.CurrentResourceVersion;
 import health.countersign.store.entry.ResourceRepository;
 import health.countersign.store.entry.VersionHistoryReader;
+import health.countersign.store.ledger.SiteCardTable;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -50,30 +56,53 @@ public final class RelationshipResolver {
 
     /**
      * Resolves a new claim, eligibility request or invoice. The provider is resolved with the author's profile, and
-     * the payer with the provider's.
+     * the payer with the provider's. In a site's session, the author is that site.
      *
      * @param visitAuthor supplies the first author of the billed visit, which is the provider unless one is named
      */
     public Relationship resolve(
             CardId card, JsonNode request, OrganizationId author, Supplier<Optional<OrganizationId>> visitAuthor) {
+        Participant writer = new Participant(author, session.site());
         return withPayer(
                 card,
                 request,
-                namedProvider(card, request, author).or(visitAuthor).orElse(author));
+                namedProvider(card, request, writer)
+                        .or(() -> visitAuthor.get().map(Participant::of))
+                        .orElse(writer));
     }
 
-    /** Returns the provider that a billing or insurance entry names, according to the profile of its author. */
-    public Optional<OrganizationId> namedProvider(CardId card, JsonNode entry, OrganizationId author) {
+    /**
+     * Returns the provider that a billing or insurance entry names, according to the profile of its author. A site
+     * that names its host means itself.
+     */
+    public Optional<Participant> namedProvider(CardId card, JsonNode entry, Participant author) {
         return PROVIDER_ELEMENTS.stream()
                 .filter(entry::has)
                 .findFirst()
                 .map(element -> new ReferenceLoader(resources, card).withOrganization(entry, entry.get(element)))
-                .flatMap(named -> matcherOf(author).provider(named));
+                .flatMap(named -> matchProvider(card, named, author))
+                .map(provider -> provider.equals(Participant.of(author.member())) ? author : provider);
+    }
+
+    /** A host need not accept the identifiers of its own sites. */
+    private Optional<Participant> matchProvider(CardId card, List<JsonNode> named, Participant author) {
+        Map<Participant, MemberProfile> known = new HashMap<>(profiles.acceptedBy(author));
+        for (SiteCardTable.Row row : new SiteCardTable(session).of(card)) {
+            Participant site = Participant.at(row.site());
+            boolean isOwn = author.equals(Participant.of(site.member()));
+            known.putIfAbsent(site, isOwn ? profiles.of(site) : MemberProfile.EMPTY);
+        }
+        List<Site> sites = known.keySet().stream()
+                .flatMap(participant -> participant.site().stream())
+                .flatMap(site -> new SiteDirectory(session).find(site).stream())
+                .toList();
+        return new MemberMatcher(epoch, known).provider(named, sites);
     }
 
     /** Resolves the payer that an entry names, according to the provider's profile. */
-    public Relationship withPayer(CardId card, JsonNode entry, OrganizationId provider) {
-        return new Relationship(provider, payer(new ReferenceLoader(resources, card), entry, matcherOf(provider)));
+    public Relationship withPayer(CardId card, JsonNode entry, Participant provider) {
+        return new Relationship(
+                provider.member(), payer(new ReferenceLoader(resources, card), entry, matcherOf(provider)));
     }
 
     private Optional<OrganizationId> payer(ReferenceLoader loader, JsonNode request, MemberMatcher matcher) {
@@ -114,14 +143,14 @@ public final class RelationshipResolver {
     }
 
     /** Returns the insurer that a Coverage names as its payor, according to the profile of the Coverage's author. */
-    public Optional<OrganizationId> payorOf(CardId card, JsonNode coverage, OrganizationId author) {
+    public Optional<OrganizationId> payorOf(CardId card, JsonNode coverage, Participant author) {
         return matcherOf(author)
                 .payer(new ReferenceLoader(resources, card).withOrganization(coverage, coverage.at("/payor/0")))
                 .filter(new PayerAudience(epoch)::isInsurer);
     }
 
-    private MemberMatcher matcherOf(OrganizationId member) {
-        return new MemberMatcher(epoch, profiles.acceptedBy(member));
+    private MemberMatcher matcherOf(Participant owner) {
+        return new MemberMatcher(epoch, profiles.acceptedBy(owner));
     }
 
     /** Returns the payer of a committed claim. A later profile or handover does not change the result. */
@@ -168,8 +197,12 @@ public final class RelationshipResolver {
         return offices;
     }
 
-    /** Returns whether a member is the provider or one of its billing offices. */
-    public boolean billsFor(OrganizationId member, OrganizationId provider) {
-        return member.equals(provider) || offices.isOffice(member, provider);
+    /** Returns whether an author is the provider, its host or one of its billing offices. A site bills only for itself. */
+    public boolean billsFor(Participant author, Participant provider) {
+        return author.site().isPresent()
+                ? author.equals(provider)
+                : author.member().equals(provider.member())
+                        || !offices.officesOf(provider, List.of(author.member()))
+                                .isEmpty();
     }
 }

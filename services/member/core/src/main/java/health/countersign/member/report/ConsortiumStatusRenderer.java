@@ -8,6 +8,7 @@ import health.countersign.domain.Epoch;
 import health.countersign.domain.MemberProfile;
 import health.countersign.domain.Organization;
 import health.countersign.domain.OrganizationId;
+import health.countersign.domain.Participant;
 import health.countersign.domain.Role;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.member.party.SilenceDetector;
@@ -39,11 +40,12 @@ public record ConsortiumStatusRenderer(
                 .put("version", epoch.version());
         epoch.features().forEach(body.putArray("forms")::add);
         ArrayNode members = body.putArray("members");
-        Map<OrganizationId, MemberProfile> profiles = new ProfileRepository(epoch, session).acceptedBy(self.id());
+        Map<Participant, MemberProfile> profiles =
+                new ProfileRepository(epoch, session).acceptedBy(Participant.of(self.id()));
         for (Organization member : epoch.document().organizations()) {
             ObjectNode node = members.addObject();
             addMember(node, member, now);
-            profiles.getOrDefault(member.id(), MemberProfile.EMPTY)
+            profiles.getOrDefault(Participant.of(member.id()), MemberProfile.EMPTY)
                     .payerIds()
                     .forEach(id -> node.withArrayProperty("payerIds").add(id));
         }

@@ -17,6 +17,7 @@ import health.countersign.member.billing.CitationVerifier;
 import health.countersign.member.billing.ClaimOwnershipCheck;
 import health.countersign.member.billing.ConfidentialClaimReview;
 import health.countersign.member.billing.CoverageOwnershipCheck;
+import health.countersign.member.billing.HostedClaimReview;
 import health.countersign.member.billing.LimitedWriterCheck;
 import health.countersign.member.billing.RelationshipReview;
 import health.countersign.member.billing.RequestEvidenceCheck;
@@ -77,9 +78,14 @@ record ContentReview(LocalMember self, RuleSet rules, SqlSession session, Parsed
         if (!findings.isEmpty()) {
             return new ReviewVerdict(findings, List.of());
         }
-        return header.card().isCheck()
-                ? new CheckReview(self.epoch(), session, header).review(opened.content(), names.get())
-                : applyRules(header, opened, names.get(), citations, now);
+        if (header.card().isCheck()) {
+            return new CheckReview(self.epoch(), session, header).review(opened.content(), names.get());
+        }
+        HostedClaimReview hosted =
+                new HostedClaimReview(self, session, header, opened.resources().getFirst());
+        return hosted.isWithinSite()
+                ? hosted.run(() -> applyRules(header, opened, names.get(), citations, now))
+                : new ReviewVerdict(List.of(MandatoryRefusalReason.CLAIM_FOREIGN.finding()), List.of());
     }
 
     private ReviewVerdict applyRules(

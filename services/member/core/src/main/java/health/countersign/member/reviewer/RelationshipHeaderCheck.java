@@ -9,8 +9,9 @@ import health.countersign.member.card.MandatoryRefusalReason;
 import health.countersign.member.card.PeerHistoryAccessPolicy;
 import health.countersign.member.card.RestrictedEntryAccess;
 import health.countersign.member.identity.LocalMember;
-import health.countersign.member.relationship.RelationshipResolver;
+import health.countersign.member.profile.OfficeFinder;
 import health.countersign.store.engine.SqlSession;
+import health.countersign.store.ledger.SiteCardTable;
 import health.countersign.store.proposal.ProposalState;
 import health.countersign.store.proposal.ProposalTable;
 import health.countersign.store.proposal.TouchVersionTable;
@@ -31,24 +32,28 @@ record RelationshipHeaderCheck(LocalMember self, SqlSession session) {
                 .map(_ -> MandatoryRefusalReason.AUDIENCE_UNFIT);
     }
 
-    /** If the provider has no known office, a reader leaves the check to the content, which shows who has billed. */
+    /**
+     * If the provider has no known office, a reader leaves the check to the content, which shows who has billed. Only the content
+     * shows which of a host's sites is the provider.
+     */
     private boolean hasFitAudience(Epoch epoch, Header header, Relationship relationship) {
         List<OrganizationId> audience = header.audience().orElseThrow().members();
         PeerHistoryAccessPolicy history = new PeerHistoryAccessPolicy(self, session, header.card());
-        RelationshipResolver resolver = new RelationshipResolver(epoch, session);
+        OfficeFinder offices = new OfficeFinder(epoch, session);
         boolean checksOffices = judgesAudience(header)
                 && (!self.reads(header)
-                        || !resolver.offices()
-                                .officesOf(relationship.provider(), epoch.members())
-                                .isEmpty());
+                        || new SiteCardTable(session)
+                                .withSites(relationship.provider(), header.card()).stream()
+                                        .noneMatch(provider -> offices.officesOf(provider, epoch.members())
+                                                .isEmpty()));
         Predicate<OrganizationId> mayRead = member -> epoch.document().reads(member, header.section())
                 && (epoch.isParty(header.parties(), member) || history.isOrWasParty(member));
         return audience.stream().allMatch(mayRead)
                 && relationship.sides().stream().filter(mayRead).allMatch(audience::contains)
                 && (!checksOffices
                         || audience.stream()
-                                .allMatch(member -> relationship.isPayer(member)
-                                        || resolver.billsFor(member, relationship.provider())));
+                                .allMatch(member -> relationship.sides().contains(member)
+                                        || offices.isOfficeOn(header.card(), member, relationship.provider())));
     }
 
     /**

@@ -1,6 +1,7 @@
 package health.countersign.member.submit;
 
 import health.countersign.domain.Epoch;
+import health.countersign.domain.Participant;
 import health.countersign.domain.Parties;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.member.profile.ProfileResource;
@@ -47,10 +48,11 @@ public record DirectorySubmissionGuard(LocalMember self, Epoch epoch) {
         }
         submission.entries().stream()
                 .filter(entry -> ProfileResource.isProfile(self.id(), entry.type(), entry.id()))
-                .forEach(entry -> new ProfileValidator(epoch, session).validate(entry.resource(), self.id()));
+                .forEach(entry ->
+                        new ProfileValidator(epoch, session).validate(entry.resource(), Participant.of(self.id())));
         submission.entries().stream()
                 .filter(entry -> Site.isEntry(entry.type(), entry.id()))
-                .forEach(entry -> new SiteValidator(epoch, self.id()).validate(entry.resource()));
+                .forEach(entry -> new SiteValidator(epoch, session, self.id()).validate(entry.resource()));
         return new CardTable(session).expectedParties(submission.card()).orElseGet(epoch::allMemberParties);
     }
 }

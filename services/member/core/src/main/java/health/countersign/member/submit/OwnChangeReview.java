@@ -11,6 +11,7 @@ import health.countersign.domain.Touch;
 import health.countersign.domain.TouchKey;
 import health.countersign.member.billing.CitationVerifier;
 import health.countersign.member.billing.ConfidentialClaimReview;
+import health.countersign.member.billing.HostedClaimReview;
 import health.countersign.member.billing.RelationshipReview;
 import health.countersign.member.billing.StoredAuthorizationContext;
 import health.countersign.member.card.ParsedEntryCache;
@@ -44,7 +45,17 @@ record OwnChangeReview(
     /** Throws a {@link ProblemException} if the change must not be signed. */
     void require(Header header, Submission submission, SectionKeySet keys) {
         if (header.relationship().isPresent()) {
-            requireInRelationship(header, submission, keys);
+            HostedClaimReview hosted = new HostedClaimReview(
+                    self, session, header, submission.resources().getFirst());
+            if (!RestrictedEntryAccess.ownsBases(epoch, session, header) || !hosted.isWithinSite()) {
+                throw Problems.forbidden(
+                        "The change replaces an entry of another provider or payer, or an older entry that"
+                                + " only its author can correct. To add a new entry, use a different id.");
+            }
+            hosted.run(() -> {
+                requireInRelationship(header, submission, keys);
+                return null;
+            });
         } else if (header.audience().isPresent() && header.section() == Section.MEDICAL) {
             labels.review(
                     submission.asProposed(self.id(), bases(header, submission, keys), List.of()),
@@ -54,10 +65,6 @@ record OwnChangeReview(
     }
 
     private void requireInRelationship(Header header, Submission submission, SectionKeySet keys) {
-        if (!RestrictedEntryAccess.ownsBases(epoch, session, header)) {
-            throw Problems.forbidden("The change replaces an entry of another provider or payer, or an older entry that"
-                    + " only its author can correct. To add a new entry, use a different id.");
-        }
         if (!epoch.canApprove(header)) {
             throw ProposalEligibilityCheck.unsatisfiable(
                     "The card has no other party that could countersign the change.");

@@ -142,7 +142,7 @@ public record ProposalEligibilityCheck(LocalMember self, Epoch epoch) {
         return parties.equals(Parties.ALL)
                 ? DefaultPartySelector.of(
                         epoch,
-                        () -> new OfficeFinder(epoch, session).officesOf(self.id(), epoch.members()),
+                        provider -> new OfficeFinder(epoch, session).officesOf(provider, epoch.members()),
                         self.id(),
                         submission.resources())
                 : parties;

@@ -21,6 +21,7 @@ import health.countersign.domain.Proposal;
 import health.countersign.domain.ProtocolFeature;
 import health.countersign.domain.Relationship;
 import health.countersign.domain.RestrictedAudience;
+import health.countersign.domain.SiteId;
 import health.countersign.domain.Touch;
 import health.countersign.domain.TouchKey;
 import health.countersign.domain.Wrap;
@@ -37,6 +38,7 @@ import health.countersign.platform.http.Problems;
 import health.countersign.platform.log.EventCodec;
 import health.countersign.platform.log.EventLog;
 import health.countersign.platform.log.RecordTooLargeException;
+import health.countersign.rules.resource.SiteTag;
 import health.countersign.store.content.CompressedContentCodec;
 import health.countersign.store.content.Content;
 import health.countersign.store.content.ContentMerkleTree;
@@ -87,22 +89,26 @@ public record ProposalSigner(
      */
     public List<OutboxRecord> sign(SqlSession session, List<Submission> submissions, boolean complete) {
         try {
-            List<Draft> drafts =
-                    submissions.stream().map(each -> draft(session, each)).toList();
-            List<Digest> group = drafts.size() == 1
-                    ? List.of()
-                    : drafts.stream().map(Draft::commitment).toList();
-            List<OutboxRecord> records = new ArrayList<>();
-            for (Draft draft : drafts) {
-                Optional<ChangeId> previous =
-                        records.stream().map(OutboxRecord::change).reduce((earlier, later) -> later);
-                records.add(propose(session, draft, group, previous, complete));
-            }
-            return records;
+            return new ProviderTagger(session).sign(submissions, tagged -> proposeAll(session, tagged, complete));
         } catch (InvalidChangeException e) {
             throw new ProblemException(
                     422, "change-malformed", "Invalid change", "The change is invalid: " + e.getMessage() + ".");
         }
+    }
+
+    private List<OutboxRecord> proposeAll(SqlSession session, List<Submission> submissions, boolean complete) {
+        List<Draft> drafts =
+                submissions.stream().map(each -> draft(session, each)).toList();
+        List<Digest> group = drafts.size() == 1
+                ? List.of()
+                : drafts.stream().map(Draft::commitment).toList();
+        List<OutboxRecord> records = new ArrayList<>();
+        for (Draft draft : drafts) {
+            Optional<ChangeId> previous =
+                    records.stream().map(OutboxRecord::change).reduce((earlier, later) -> later);
+            records.add(propose(session, draft, group, previous, complete));
+        }
+        return records;
     }
 
     /**
@@ -146,7 +152,7 @@ public record ProposalSigner(
         previous.ifPresent(requires::add);
         dependencies.requireBasesTouched(dependencies.facts());
         Instant now = clock.instant();
-        Optional<Selection> selection = RelationshipSelector.select(epoch, dependencies, parties, now);
+        Optional<Selection> selection = select(epoch, dependencies, parties, now);
         List<OrganizationId> readers =
                 selection.isPresent() ? List.of() : dependencies.readers(epoch, parties, now, requires);
         KeyWrapper wrapper = new KeyWrapper(epoch.document().version(), self.id(), own.approval());
@@ -171,6 +177,21 @@ public record ProposalSigner(
         Header header = header(dependencies, draft, parties, resolved, requires, extensions);
         requireAllowed(session, epoch, header, submission, resolved.keys());
         return encryptAndStore(sections, own, header, draft, resolved, restricted);
+    }
+
+    /** Selects among a site's own claims only. The given context has cached those of other sites too. */
+    private Optional<Selection> select(
+            Epoch epoch, SubmissionDependencyResolver context, Parties parties, Instant now) {
+        SqlSession session = context.session();
+        Submission submission = context.submission();
+        Optional<SiteId> site =
+                SiteTag.authorOf(self.id(), submission.resources().getFirst()).site();
+        Optional<Selection> selection = session.asSite(
+                site,
+                _ -> RelationshipSelector.select(
+                        epoch, site.isPresent() ? dependencies(session, submission) : context, parties, now));
+        selection.ifPresent(selected -> new ProviderTagger(session).require(submission, selected));
+        return selection;
     }
 
     /** Encrypts, signs and stores a change. */

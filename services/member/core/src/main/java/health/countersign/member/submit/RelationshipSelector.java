@@ -3,8 +3,10 @@ package health.countersign.member.submit;
 import health.countersign.domain.Confidentiality;
 import health.countersign.domain.Epoch;
 import health.countersign.domain.OrganizationId;
+import health.countersign.domain.Participant;
 import health.countersign.domain.Parties;
 import health.countersign.domain.Relationship;
+import health.countersign.domain.SiteId;
 import health.countersign.fhir.value.FhirReference;
 import health.countersign.member.billing.ConfidentialCare;
 import health.countersign.member.billing.ContinuedEntryFinder;
@@ -23,6 +25,8 @@ import health.countersign.rules.CardEntry;
 import health.countersign.rules.ProposedChange;
 import health.countersign.rules.ReviewerCardView;
 import health.countersign.rules.billing.AffectedClaimFinder;
+import health.countersign.rules.resource.SiteTag;
+import health.countersign.store.ledger.SiteCardTable;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -42,6 +46,7 @@ final class RelationshipSelector {
     private final Epoch epoch;
     private final SubmissionDependencyResolver context;
     private final Submission submission;
+    private final Participant author;
     private final Parties parties;
     private final ProposedChange change;
     private final ReviewerCardView card;
@@ -52,17 +57,29 @@ final class RelationshipSelector {
     /** The stored entries that the submission continues. */
     private final List<CardEntry> earlier = new ArrayList<>();
 
-    /** The relationship and the readers of a change that is about to be signed. */
-    record Selection(Relationship relationship, ChangeAudience audience) {}
+    /**
+     * The relationship and the readers of a change that is about to be signed.
+     *
+     * @param site the site of the relationship's provider to which the change belongs, if any
+     */
+    record Selection(Relationship relationship, Optional<SiteId> site, ChangeAudience audience) {}
+
+    /** A relationship whose provider can be a site. */
+    private record Sides(Participant provider, Optional<OrganizationId> payer) {
+        Relationship relationship() {
+            return new Relationship(provider.member(), payer);
+        }
+    }
 
     /** The properties that all entries of a change share. A Coverage has no relationship. */
-    private record Part(Optional<Relationship> relationship, Confidentiality level) {}
+    private record Part(Optional<Sides> sides, Confidentiality level) {}
 
     private RelationshipSelector(Epoch epoch, SubmissionDependencyResolver context, Parties parties) {
         this.self = context.self();
         this.epoch = epoch;
         this.context = context;
         this.submission = context.submission();
+        this.author = new Participant(self.id(), context.session().site());
         this.parties = parties;
         this.change = submission.asProposed(self.id(), Map.of(), List.of());
         this.card = context.card().withLinkedCards();
@@ -72,7 +89,7 @@ final class RelationshipSelector {
     }
 
     /**
-     * Returns the selection, or empty if the change needs no relationship.
+     * Returns the selection, or empty if the change needs no relationship. In a site's session, the author is that site.
      *
      * @throws ProblemException if the entries need different changes, if this organization has no part in them, or if
      *     they cannot reach their provider or their payer
@@ -89,23 +106,24 @@ final class RelationshipSelector {
             return ofEvidence(first, now);
         }
         Part part = onlyPart();
-        Relationship relationship = part.relationship().orElseThrow();
+        Sides sides = part.sides().orElseThrow();
+        Relationship relationship = sides.relationship();
         CardRestrictions restrictions = CardRestrictions.forAuthor(context.session(), submission.card(), now, Set.of());
         Set<OrganizationId> readers = new HashSet<>(relationship.sides());
-        continued.officesFor(relationship, earlier).stream()
+        continued.officesFor(sides.provider(), earlier).stream()
                 .filter(office -> hasReadEarlier(office)
                         || (epoch.isParty(parties, office)
                                 && (office.equals(self.id()) || !restrictions.applyTo(office))))
                 .forEach(readers::add);
-        if (!readers.contains(self.id())) {
+        if (author.site().isPresent() ? !author.equals(sides.provider()) : !readers.contains(self.id())) {
             throw Problems.forbidden(("%s has no part in the bills of %s. Only the provider, the payer and the billing"
                             + " offices in the provider's profile write them.")
-                    .formatted(self.id(), relationship.provider()));
+                    .formatted(author, sides.provider()));
         }
         if (earlier.stream().noneMatch(entry -> continued.headerOf(entry).card().equals(submission.card()))) {
-            requireReachable(relationship, restrictions, now);
+            requireReachable(sides, restrictions, now);
         }
-        return new Selection(relationship, audience(part.level(), readers));
+        return new Selection(relationship, sides.provider().site(), audience(part.level(), readers));
     }
 
     private Part onlyPart() {
@@ -119,7 +137,7 @@ final class RelationshipSelector {
                         .add(entry.name()));
         if (parts.size() > 1) {
             List<List<String>> names = List.copyOf(parts.values());
-            throw parts.keySet().stream().map(Part::relationship).distinct().count() > 1
+            throw parts.keySet().stream().map(Part::sides).distinct().count() > 1
                     ? MixedAudienceProblem.ofPayers(names)
                     : MixedAudienceProblem.of(names);
         }
@@ -136,12 +154,12 @@ final class RelationshipSelector {
                         .orElse(Confidentiality.NORMAL));
     }
 
-    private Relationship relationshipOf(CardEntry entry) {
+    private Sides relationshipOf(CardEntry entry) {
         Optional<CardEntry> stored = context.card().find(FhirReference.of(entry.name()));
         if (stored.isEmpty() && ContinuedEntryFinder.isPayment(entry.type())) {
             requireKnownPayer(entry);
         }
-        List<Relationship> inherited = continued.of(entry, stored).stream()
+        List<Sides> inherited = continued.of(entry, stored).stream()
                 .map(other -> inherit(entry, other))
                 .distinct()
                 .toList();
@@ -162,33 +180,34 @@ final class RelationshipSelector {
         }
     }
 
-    private Relationship inherit(CardEntry entry, CardEntry other) {
+    private Sides inherit(CardEntry entry, CardEntry other) {
         if (other.version().isEmpty()) {
             // The claims of one change can replace each other in a cycle, so only a result follows its bill further.
             return ContinuedEntryFinder.isResult(entry.type()) ? relationshipOf(other) : ofNew(other);
         }
         earlier.add(other);
         Relationship relationship = continued.relationshipOf(other, self.id());
+        Participant provider = SiteTag.providerOf(relationship.provider(), other.resource());
         PayerStatement statement = PayerStatement.of(entry.resource());
         if (!ContinuedEntryFinder.isResult(entry.type())
                 && !statement.isEmpty()
                 && !statement.namesSamePayerAs(PayerStatement.of(other.resource()))
-                && !resolver.withPayer(submission.card(), entry.resource(), relationship.provider())
+                && !resolver.withPayer(submission.card(), entry.resource(), provider)
                         .equals(relationship)) {
             throw SubmittedPayerSelector.unknown(entry.name() + " names another payer than the entry that it updates or"
                     + " replaces. To change the payer, void that entry and send a new one.");
         }
-        return relationship;
+        return new Sides(provider, relationship.payer());
     }
 
-    private Relationship ofNew(CardEntry entry) {
-        OrganizationId provider = new ProviderFinder(epoch, context.session(), resolver, submission.card())
-                .find(entry.resource(), self.id(), context::citedHeader)
+    private Sides ofNew(CardEntry entry) {
+        Participant provider = new ProviderFinder(epoch, context.session(), resolver, submission.card())
+                .find(entry.resource(), author, context::citedHeader)
                 .orElseThrow(() -> providerUnknown("Several organizations have written the visit of " + entry.name()
                         + ". Name the provider in 'provider', by its member id or by an NPI in its profile."));
         if (ContinuedEntryFinder.isResult(entry.type())) {
-            if (provider.equals(self.id())
-                    && new PayerAudience(epoch).readsOnlyOwnClaims(provider)
+            if (provider.equals(author)
+                    && new PayerAudience(epoch).readsOnlyOwnClaims(self.id())
                     && !entry.type().equals("ExplanationOfBenefit")) {
                 throw providerUnknown(
                         entry.name() + " identifies none of this payer's claims on the card, so no provider"
@@ -198,11 +217,11 @@ final class RelationshipSelector {
             boolean isPayer = ContinuedEntryFinder.isResponse(entry.type())
                     ? new PayerAudience(epoch).isInsurer(self.id())
                     : new PayerAudience(epoch).readsOnlyOwnClaims(self.id());
-            return new Relationship(provider, Optional.of(self.id()).filter(_ -> isPayer));
+            return new Sides(provider, Optional.of(self.id()).filter(_ -> isPayer));
         }
         Relationship relationship = resolver.withPayer(submission.card(), entry.resource(), provider);
         SubmittedPayerSelector.requireAddressable(epoch, PayerStatement.of(entry.resource()), relationship.payer());
-        return relationship;
+        return new Sides(provider, relationship.payer());
     }
 
     private boolean hasReadEarlier(OrganizationId office) {
@@ -214,13 +233,16 @@ final class RelationshipSelector {
     }
 
     /** A former plan can be billed for the care that it has covered, unless the patient has excluded it. */
-    private void requireReachable(Relationship relationship, CardRestrictions restrictions, Instant now) {
-        if (!epoch.isParty(parties, relationship.provider())) {
-            throw providerUnknown("The provider " + relationship.provider()
-                    + " is not a party of this card. Add it with a handover.");
+    private void requireReachable(Sides sides, CardRestrictions restrictions, Instant now) {
+        Participant provider = sides.provider();
+        if (!epoch.isParty(parties, provider.member())) {
+            throw providerUnknown("The provider " + provider + " is not a party of this card. Add it with a handover.");
         }
-        relationship
-                .payer()
+        if (!provider.site().stream()
+                .allMatch(site -> new SiteCardTable(context.session()).isAdmitted(site, submission.card()))) {
+            throw providerUnknown("The site " + provider + " does not have this card. It must register the patient.");
+        }
+        sides.payer()
                 .filter(payer -> !epoch.isParty(parties, payer) && (!wasParty(payer) || restrictions.applyTo(payer)))
                 .ifPresent(payer -> {
                     throw absent(payer, now);
@@ -250,7 +272,9 @@ final class RelationshipSelector {
             throw absent(payer, now);
         }
         return new Selection(
-                new Relationship(self.id(), Optional.of(payer)), audience(care.level(), Set.of(self.id(), payer)));
+                new Relationship(self.id(), Optional.of(payer)),
+                author.site(),
+                audience(care.level(), Set.of(self.id(), payer)));
     }
 
     private ChangeAudience audience(Confidentiality level, Set<OrganizationId> readers) {

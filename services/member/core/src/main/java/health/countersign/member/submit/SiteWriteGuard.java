@@ -5,9 +5,7 @@ import health.countersign.domain.Header;
 import health.countersign.domain.Section;
 import health.countersign.domain.SiteId;
 import health.countersign.member.card.RestrictedEntryAccess;
-import health.countersign.platform.auth.Caller;
 import health.countersign.platform.http.Problems;
-import health.countersign.rules.resource.ResourceSectionTable;
 import health.countersign.rules.resource.SecurityLabels;
 import health.countersign.rules.resource.SiteTag;
 import health.countersign.store.content.Content;
@@ -24,32 +22,12 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /** Checks a site's writes, which reviewers see only as its host's. The session must not be limited to a site. */
-public record SiteWriteGuard(SqlSession session, SiteId site, Instant now) {
-    /** Fails with 403 if the caller works for a site, and the type belongs to a claim. */
-    public static void requireType(Caller caller, String type) {
-        if (caller.site().isPresent()) {
-            requireType(type);
-        }
-    }
-
-    /** Returns whether a resource type is that of a claim, or of an entry that belongs to one. */
-    public static boolean belongsToClaim(String type) {
-        return !type.equals("Coverage")
-                && ResourceSectionTable.r4().sectionOf(type).holdsClaims();
-    }
-
-    private static void requireType(String type) {
-        if (belongsToClaim(type)) {
-            throw Problems.forbidden("A site cannot write claims, or the entries that belong to them, such as this "
-                    + type + ". Send them from your billing system to the payer.");
-        }
-    }
-
+record SiteWriteGuard(SqlSession session, SiteId site, Instant now) {
     void require(List<Submission> group) {
         Set<CardId> opened = new HashSet<>();
         for (Submission submission : group) {
             CardId card = submission.card();
-            submission.entries().forEach(entry -> requireType(entry.type()));
+
             if (submission.opens().isPresent()
                     && new CardTable(session).expectedParties(card).isEmpty()) {
                 opened.add(card);
@@ -80,6 +58,11 @@ public record SiteWriteGuard(SqlSession session, SiteId site, Instant now) {
                             ? "The patient has excluded this site. She can end the exclusion at another provider."
                             : "This site has been removed from the card. Register the patient again.");
         });
+        if (submission.section().holdsClaims()
+                && foreignVersions(submission).findAny().isPresent()) {
+            throw Problems.forbidden("An entry has the type and id of an entry of another provider or payer. To add a"
+                    + " new entry, use a different id.");
+        }
         boolean isLabeled = submission.section() == Section.MEDICAL
                 && SecurityLabels.of(submission.resources()).isPresent();
         if (foreignVersions(submission)
@@ -88,7 +71,7 @@ public record SiteWriteGuard(SqlSession session, SiteId site, Instant now) {
         }
     }
 
-    /** Returns the headers of the current and pending versions of a submission's entries that others have written. */
+    /** Returns the headers of the current and pending versions of a submission's entries that others own. */
     private Stream<Header> foreignVersions(Submission submission) {
         Set<String> names = submission.names();
         List<String> ids =
@@ -98,7 +81,7 @@ public record SiteWriteGuard(SqlSession session, SiteId site, Instant now) {
                         .map(EntryTable.LiveVersion::version)
                         .filter(version -> names.contains(version.name()))
                         .flatMap(version -> RestrictedEntryAccess.findHeader(session, version.change())
-                                .filter(header -> !SiteTag.authorOf(header.author(), version.body())
+                                .filter(header -> !SiteTag.ownerOf(header, version.body())
                                         .site()
                                         .equals(Optional.of(site)))
                                 .stream());

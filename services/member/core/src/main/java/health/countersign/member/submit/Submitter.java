@@ -1,9 +1,11 @@
 package health.countersign.member.submit;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.ReviewResponse;
 import health.countersign.domain.Section;
+import health.countersign.member.identity.SearchIndexCache;
 import health.countersign.member.runtime.ChangeUpdateNotifier;
 import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.member.submit.CompanionChanges.SignedChanges;
@@ -14,6 +16,7 @@ import health.countersign.platform.log.EventLog;
 import health.countersign.platform.log.Topic;
 import health.countersign.rules.resource.Site;
 import health.countersign.store.engine.SqlSession;
+import health.countersign.store.ledger.SiteCardTable;
 import health.countersign.store.proposal.AutoResubmissionTable;
 import health.countersign.store.proposal.ProposalOutbox;
 import health.countersign.store.proposal.ProposalOutbox.OutboxRecord;
@@ -21,8 +24,10 @@ import health.countersign.store.proposal.StoredProposal;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.time.Duration;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -309,24 +314,32 @@ public final class Submitter {
                     group.forEach(submission -> new ErasedDataCheck(session).check(submission, request.registration()));
                     SignedChanges signed = request.companions().sign(session, signer, attributor, group, complete);
                     request.inTransaction().accept(session, signed.last());
-                    return signed;
+                    return Map.entry(signed, signedAsSent(session, group, signed.requested()));
                 })
-                .onSuccess(signed -> {
-                    List<OutboxRecord> records = signed.requested();
-                    for (int i = 0; i < group.size(); i++) {
-                        if (group.get(i).section() == Section.CONSENT || attributor.changes(group.get(i))) {
-                            // The signer may have added derived Consents or tags.
-                            continue;
-                        }
-                        signer.self()
+                .onSuccess(result -> result.getValue()
+                        .forEach((change, resources) -> signer.self()
                                 .searchIndexCache()
-                                .prepareInBackground(
-                                        store,
-                                        records.get(i).card(),
-                                        records.get(i).change(),
-                                        group.get(i).resources());
-                    }
-                });
+                                .prepareInBackground(store, change.card(), change.change(), resources)))
+                .map(Map.Entry::getKey);
+    }
+
+    /** Returns the resources of the large changes to which the signer has added neither derived Consents nor tags. */
+    private Map<OutboxRecord, List<JsonNode>> signedAsSent(
+            SqlSession session, List<Submission> group, List<OutboxRecord> records) {
+        Map<OutboxRecord, List<JsonNode>> resources = new IdentityHashMap<>();
+        for (int i = 0; i < group.size(); i++) {
+            Submission sent = group.get(i);
+            if (sent.resources().size() >= SearchIndexCache.MIN_ENTRIES
+                    && sent.section() != Section.CONSENT
+                    && !attributor.changes(sent)
+                    && !(sent.section().holdsClaims()
+                            && new SiteCardTable(session)
+                                    .ownerOf(records.get(i).change())
+                                    .isPresent())) {
+                resources.put(records.get(i), sent.resources());
+            }
+        }
+        return resources;
     }
 
     /** Publishes a signed and stored proposal to Kafka. If Kafka does not acknowledge it, it is sent again later. */

@@ -27,7 +27,7 @@ class DefaultPartySelectorTest {
 
     @Test
     void withoutPartnersEveryMemberIsAParty() {
-        assertThat(DefaultPartySelector.of(Epoch.first(original), List::of, HOSPITAL_A, List.of()))
+        assertThat(DefaultPartySelector.of(Epoch.first(original), _ -> List.of(), HOSPITAL_A, List.of()))
                 .isEqualTo(Parties.ALL);
     }
 
@@ -66,7 +66,7 @@ class DefaultPartySelectorTest {
         byte[] patient =
                 ("{'resourceType':'Patient'" + more + "}").replace('\'', '"').getBytes(UTF_8);
         return DefaultPartySelector.of(
-                        Epoch.first(document), List::of, HOSPITAL_A, List.of(FhirJsonCodec.read(patient)))
+                        Epoch.first(document), _ -> List.of(), HOSPITAL_A, List.of(FhirJsonCodec.read(patient)))
                 .listed()
                 .orElseThrow();
     }

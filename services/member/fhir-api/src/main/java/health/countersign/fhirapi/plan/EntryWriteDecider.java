@@ -13,7 +13,6 @@ import health.countersign.member.access.GuardianWriteGuard;
 import health.countersign.member.access.ProfileWriteGuard;
 import health.countersign.member.access.ResourceAccessPolicy;
 import health.countersign.member.profile.ProfileResource;
-import health.countersign.member.submit.SiteWriteGuard;
 import health.countersign.platform.auth.SmartScopeOperation;
 import health.countersign.platform.http.Problems;
 import health.countersign.rules.resource.DirectoryContentPolicy;
@@ -167,7 +166,7 @@ final class EntryWriteDecider {
         boolean isProvider =
                 entryPlan.card.isDirectory() && !entryPlan.entry.type().equals(DirectoryContentPolicy.MEDICATION);
         String type = entryPlan.entry.type();
-        SiteWriteGuard.requireType(sender.caller(), type);
+
         if (!isProvider && !writable.includes(type)) {
             String advice = writable.needsSeparateRequest(type)
                     ? " in a Bundle that has medical entries. Send the " + type + " in a separate request."

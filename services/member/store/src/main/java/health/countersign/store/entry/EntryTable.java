@@ -8,7 +8,6 @@ import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Participant;
 import health.countersign.domain.Proposal;
 import health.countersign.domain.Section;
-import health.countersign.rules.resource.SiteTag;
 import health.countersign.store.content.Content;
 import health.countersign.store.content.RedactedContent;
 import health.countersign.store.content.StoredBodyCodec;
@@ -100,11 +99,7 @@ public record EntryTable(SqlSession session) {
     }
 
     private void recordSite(Proposal proposal, Collection<Content.Entry> entries) {
-        entries.stream()
-                .findFirst()
-                .flatMap(first -> SiteTag.authorOf(proposal.header().author(), first.body())
-                        .site())
-                .ifPresent(site -> new SiteCardTable(session).onProposed(proposal, site));
+        entries.stream().findFirst().ifPresent(first -> new SiteCardTable(session).onProposed(proposal, first.body()));
     }
 
     private static NavigableMap<Integer, Content.Entry> byPosition(List<Content.Entry> entries) {
@@ -325,7 +320,7 @@ public record EntryTable(SqlSession session) {
      */
     public Optional<EntryVersion> undecided(CardId card, String type, String id, Participant author) {
         return session.one(
-                SELECT + " WHERE e.card = ? AND e.id = ? AND e.type = ? AND p.author = ? AND p.site = ?"
+                SELECT + " WHERE e.card = ? AND e.id = ? AND e.type = ? AND p.author = ? AND p.author_site = ?"
                         + " AND p.state IN ('submitted', 'pending', 'endorsed', 'expired') ORDER BY e.ord DESC LIMIT 1",
                 EntryTable::row,
                 card.value(),
@@ -338,7 +333,7 @@ public record EntryTable(SqlSession session) {
     /** Returns the versions of an entry that an author has proposed and that may still be committed, newest first. */
     public List<EntryVersion> proposedBy(Participant author, CardId card, String type, String id) {
         return session.list(
-                SELECT + " WHERE e.card = ? AND e.id = ? AND e.type = ? AND p.author = ? AND p.site = ?"
+                SELECT + " WHERE e.card = ? AND e.id = ? AND e.type = ? AND p.author = ? AND p.author_site = ?"
                         + " AND p.state IN ('submitted', 'pending', 'endorsed') ORDER BY e.ord DESC",
                 EntryTable::row,
                 card.value(),

@@ -91,7 +91,7 @@ public record FhirIdAndSearchIndex(SqlSession session, OrganizationId self) {
             IntFunction<SearchIndexEntry> indexer,
             boolean justCommitted) {
         Origin origin = session.one(
-                        "SELECT p.ord, c.height, p.author, p.site FROM changes c"
+                        "SELECT p.ord, c.height, p.author, p.author_site FROM changes c"
                                 + " JOIN proposals p ON p.change_id = c.change_id WHERE c.change_id = ?",
                         row -> new Origin(
                                 card,

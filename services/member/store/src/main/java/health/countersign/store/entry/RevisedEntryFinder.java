@@ -29,7 +29,7 @@ public record RevisedEntryFinder(SqlSession session) {
     /** Returns the committed versions of the entries with the given distinct ids, in the order of the ledger. */
     public List<SignedVersion> versions(CardId card, List<String> ids) {
         return session.listIn(
-                "SELECT e.type, e.id, p.change_id, p.author, p.site" + FROM + " ORDER BY c.seq, c.place",
+                "SELECT e.type, e.id, p.change_id, p.author, p.author_site" + FROM + " ORDER BY c.seq, c.place",
                 RevisedEntryFinder::row,
                 ids,
                 card.value());
@@ -39,7 +39,7 @@ public record RevisedEntryFinder(SqlSession session) {
     public Map<SignedVersion, Bytes> bodies(CardId card, List<String> ids) {
         return session
                 .listIn(
-                        "SELECT e.type, e.id, p.change_id, p.author, p.site, e.body" + FROM,
+                        "SELECT e.type, e.id, p.change_id, p.author, p.author_site, e.body" + FROM,
                         row -> Map.entry(row(row), StoredBodyCodec.decode(row.getBytes(6))),
                         ids,
                         card.value())

@@ -14,6 +14,7 @@ import health.countersign.rules.resource.SiteTag;
 import health.countersign.store.engine.SqlSession;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Indexes the cards that the sites of all members have created, or have received by a {@link SiteAdmission}. */
 public record SiteCardTable(SqlSession session) {
@@ -26,7 +27,7 @@ public record SiteCardTable(SqlSession session) {
      */
     public record Row(SiteId site, Optional<CardId> cause, boolean active) {}
 
-    /** Returns the value of the column {@code proposals.site}, which is an empty string for a member itself. */
+    /** Returns the value of the column {@code proposals.author_site}, which is an empty string for a member itself. */
     public static String column(Optional<SiteId> site) {
         return site.map(SiteId::value).orElse("");
     }
@@ -67,9 +68,24 @@ public record SiteCardTable(SqlSession session) {
 
     /** Returns the site for which the author has signed a change. */
     public Optional<SiteId> siteOf(ChangeId change) {
-        return session.oneRepeated(
-                        "SELECT site FROM proposals WHERE change_id = ?", row -> row.getString(1), change.hex())
-                .flatMap(SiteId::parse);
+        return siteIn("SELECT author_site FROM proposals WHERE change_id = ?", change);
+    }
+
+    /** Returns the site that has written a change, or to whose claim it belongs. It needs the change's content. */
+    public Optional<SiteId> ownerOf(ChangeId change) {
+        return siteIn("SELECT site FROM proposals WHERE change_id = ?", change);
+    }
+
+    private Optional<SiteId> siteIn(String query, ChangeId change) {
+        return session.oneRepeated(query, row -> row.getString(1), change.hex()).flatMap(SiteId::parse);
+    }
+
+    /** Returns a member, followed by those of its sites that have or had a card. */
+    public List<Participant> withSites(OrganizationId member, CardId card) {
+        return Stream.concat(
+                        Stream.of(Participant.of(member)), of(card).stream().map(row -> Participant.at(row.site())))
+                .filter(participant -> participant.member().equals(member))
+                .toList();
     }
 
     /** Removes a host's sites from a card, so that they do not return if the host is added for another site. */
@@ -90,14 +106,18 @@ public record SiteCardTable(SqlSession session) {
     }
 
     /** Records the site of a change. A site has the card that it creates at once, so that it can follow the change. */
-    public void onProposed(Proposal change, SiteId site) {
-        session.update(
-                "UPDATE proposals SET site = ? WHERE change_id = ?",
-                site.value(),
-                change.id().hex());
-        if (change.header().opensCard() && !change.header().card().isDirectory()) {
-            add(site.value(), change.header().card());
-        }
+    public void onProposed(Proposal change, Bytes firstEntry) {
+        Header header = change.header();
+        SiteTag.ownerOf(header, firstEntry).site().ifPresent(site -> {
+            session.update(
+                    "UPDATE proposals SET site = ?, author_site = ? WHERE change_id = ?",
+                    site.value(),
+                    column(SiteTag.authorOf(header.author(), firstEntry).site()),
+                    change.id().hex());
+            if (header.opensCard() && !header.card().isDirectory()) {
+                add(site.value(), header.card());
+            }
+        });
     }
 
     /** Lets all sites read a provider directory. */

@@ -63,7 +63,7 @@ final class AuthorizationPager {
     public Page ofAllCards() {
         SqlSession session = report.access().session();
         AuthorizationIndexTable index = new AuthorizationIndexTable(session);
-        if (new ReceivableIndex(report.self(), session).hasUnmarkedChanges()) {
+        if (!new ReceivableIndex(report.self(), session).isUsable()) {
             return ofCards(index.allCards());
         }
         index.staleCards().forEach(this::examine);
