@@ -65,6 +65,7 @@ public final class ClaimsCapability implements Capability {
 
     @Override
     public void mountForSite(Router router, SharedApiDependencies site) {
+        new CheckApi(checkDependencies(), member.waiters(), member.auditor()).mountSearch(router);
         mountBilling(router, FhirContext.of(site, fhir.settings()));
     }
 

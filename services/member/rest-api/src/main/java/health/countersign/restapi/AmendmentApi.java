@@ -27,6 +27,7 @@ import health.countersign.platform.http.ApiResponse;
 import health.countersign.platform.http.BearerAuthHandler;
 import health.countersign.platform.http.JsonBodyParser;
 import health.countersign.platform.http.ProblemException;
+import health.countersign.platform.http.Problems;
 import health.countersign.platform.http.PurposeOfUseParser;
 import health.countersign.platform.operations.SecurityCheck;
 import health.countersign.store.engine.SqlSession;
@@ -204,6 +205,9 @@ record AmendmentApi(
         BearerAuthHandler.ownCaller(context, ApiScopes.READ, self.id());
         boolean security = isRequested(context, "security");
         boolean outages = isRequested(context, "outages");
+        if ((security || outages) && BearerAuthHandler.site(context).isPresent()) {
+            throw Problems.forbidden("The reports about the installation are not available to sites.");
+        }
         amendments
                 .ensureSubscribed()
                 .timeout(3, TimeUnit.SECONDS)

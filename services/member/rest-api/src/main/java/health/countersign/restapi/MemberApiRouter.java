@@ -68,7 +68,7 @@ public record MemberApiRouter(
     @Override
     public void mountOpen(Router router) {
         proofApi(context).mountOpen(router);
-        amendmentApi().mountOpen(router);
+        amendmentApi(context).mountOpen(router);
         ChangeStatusLookupApi.mountOpen(router);
     }
 
@@ -81,7 +81,7 @@ public record MemberApiRouter(
         AccessAuditor auditor = context.auditor();
         mountCards(router, context);
         mountMessages(router, context);
-        amendmentApi().mount(router);
+        amendmentApi(context).mount(router);
         new AmendmentActivationApi(self, store, amendments).mount(router);
         new LedgerCopyApi(self, store).mount(router);
         new ErasureApi(self, store, context.pipeline().submitter(), clock, reports, auditor).mount(router);
@@ -99,6 +99,7 @@ public record MemberApiRouter(
     public void mountForSite(Router router, SharedApiDependencies site) {
         mountCards(router, site);
         mountMessages(router, site);
+        amendmentApi(site).mount(router);
     }
 
     /** Mounts the routes with which a gateway follows, audits and erases its messages. */
@@ -152,10 +153,10 @@ public record MemberApiRouter(
         return new ProofApi(member.self(), member.store(), new LedgerPageFetcher(ledger), member.auditor());
     }
 
-    private AmendmentApi amendmentApi() {
+    private AmendmentApi amendmentApi(SharedApiDependencies member) {
         return new AmendmentApi(
                 context.self(),
-                context.store(),
+                member.store(),
                 amendments,
                 installation,
                 new GatewaySecurityClient(gateway),

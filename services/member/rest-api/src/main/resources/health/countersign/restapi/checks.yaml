@@ -18,6 +18,9 @@ Check:
         name: {type: string}
         member: {$ref: "#/components/schemas/OrganizationId"}
         office: {$ref: "#/components/schemas/OrganizationId"}
+        site:
+          description: The site of this organization that alone has the NPI. Of the sites, only it finds the check.
+          $ref: "#/components/schemas/ParticipantId"
     segments: {type: array, items: {type: string}, description: "The heading of the 835, without bank data."}
     lines:
       type: array

@@ -45,6 +45,8 @@ final class SiteRoutes {
             POST /v1/message-search-keys
             POST /v1/message-warnings
             POST /fhir/Patient/$check-erased
+            GET /v1/checks
+            GET /v1/consortium/status
             POST /fhir
             GET POST PUT PATCH /fhir/:type
             POST /fhir/:type/_search

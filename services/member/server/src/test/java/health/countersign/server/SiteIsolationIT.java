@@ -173,12 +173,13 @@ class SiteIsolationIT extends SiteTestBase {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "GET /v1/checks",
+                "GET /v1/checks/00000000-0000-4000-8000-000000000000",
                 "GET /v1/unmatched-amounts",
                 "GET /v1/failed-changes",
                 "GET /v1/gateway/messages",
                 "GET /v1/reads/unclaimed",
-                "GET /v1/consortium/status",
+                "GET /v1/consortium/status?security=true",
+                "GET /v1/consortium/status?outages=true",
                 "POST /v1/patient-queries",
                 "POST /v1/cards/00000000-0000-4000-8000-000000000000/parties",
                 "GET /fhir/AuditEvent",

@@ -29,13 +29,16 @@ import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import java.time.DateTimeException;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** The endpoints that store and read payers' checks, and that list and assign their unmatched amounts. */
 public record CheckApi(CheckDependencies checks, ChangeUpdateNotifier waiters, AccessAuditor auditor) {
@@ -47,10 +50,15 @@ public record CheckApi(CheckDependencies checks, ChangeUpdateNotifier waiters, A
     public void mount(Router router) {
         router.put("/v1/checks/:id").handler(this::store);
         router.get("/v1/checks/:id").handler(this::read);
-        router.get("/v1/checks").handler(this::search);
+        mountSearch(router);
         router.get("/v1/unmatched-amounts").handler(this::unmatched);
         router.post("/v1/checks/:id/lines/:line/assignment").handler(this::assign);
         router.delete("/v1/checks/:id/lines/:line/assignment").handler(this::undo);
+    }
+
+    /** Mounts the only route that sites may use. It needs all rows, because no site is a party of a check's card. */
+    public void mountSearch(Router router) {
+        router.get("/v1/checks").handler(this::search);
     }
 
     private void store(RoutingContext context) {
@@ -86,15 +94,29 @@ public record CheckApi(CheckDependencies checks, ChangeUpdateNotifier waiters, A
                 context, "since", "a time such as 2026-04-20T09:00:00Z", CheckApi::since);
         CheckCursor after = after(context).or(() -> since).orElse(CheckCursor.START);
         int limit = RequestParameterParser.limit(context);
+        Optional<String> key = number.or(() -> response);
         respond(
                 context,
                 caller,
                 "checks",
                 (session, renderer) -> renderer.checks(
-                        number.or(() -> response)
-                                .map(key -> new CheckTable(session).page(key, after, limit + 1))
-                                .orElseGet(() -> new CheckTable(session).page(after, limit + 1)),
+                        stream(new CheckTable(session), key, after, limit + 1)
+                                .filter(check ->
+                                        caller.site().isEmpty() || caller.site().equals(renderer.siteOf(check)))
+                                .limit(limit + 1L)
+                                .toList(),
                         limit));
+    }
+
+    /** Returns the checks after a cursor, and reads each page only when it is needed. */
+    private static Stream<StoredCheck> stream(CheckTable table, Optional<String> key, CheckCursor after, int size) {
+        Function<CheckCursor, List<StoredCheck>> page =
+                cursor -> key.map(value -> table.page(value, cursor, size)).orElseGet(() -> table.page(cursor, size));
+        return Stream.iterate(
+                        page.apply(after),
+                        found -> !found.isEmpty(),
+                        found -> page.apply(found.getLast().cursor(0)))
+                .flatMap(List::stream);
     }
 
     private static CheckCursor since(String time) {
@@ -121,7 +143,7 @@ public record CheckApi(CheckDependencies checks, ChangeUpdateNotifier waiters, A
         Optional<String> purpose = PurposeOfUseParser.of(context.request());
         checks.store()
                 .read(session -> {
-                    CheckRenderer renderer = new CheckRenderer(session);
+                    CheckRenderer renderer = new CheckRenderer(checks.self(), session);
                     return new Rendered(query.apply(session, renderer), renderer.patients());
                 })
                 .compose(rendered -> auditor.record(caller, rendered.patients(), what, purpose)

@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.domain.CardId;
+import health.countersign.domain.SiteId;
+import health.countersign.member.identity.LocalMember;
 import health.countersign.store.check.AssignmentTarget;
 import health.countersign.store.check.CheckCardEntries;
 import health.countersign.store.check.CheckCursor;
@@ -31,12 +33,19 @@ final class CheckRenderer {
     private static final int MAX_LINES_PER_PAGE = 5_000;
 
     private final SqlSession session;
+    private final CheckSiteFinder sites;
     private final Set<CardId> patients = new HashSet<>();
     private final Map<CardId, CheckEntry> entries = new HashMap<>();
     private final Map<CardId, StoredCheck> storedChecks = new HashMap<>();
 
-    public CheckRenderer(SqlSession session) {
+    public CheckRenderer(LocalMember self, SqlSession session) {
         this.session = session;
+        this.sites = new CheckSiteFinder(self, session);
+    }
+
+    /** Returns the site of this organization that a check pays. */
+    Optional<SiteId> siteOf(StoredCheck stored) {
+        return sites.find(entry(stored.card()));
     }
 
     /** Returns the cards of the patients whose lines have been rendered, for the audit log. */
@@ -53,6 +62,7 @@ final class CheckRenderer {
         json.withObjectProperty("payee")
                 .put("member", check.parties().payee().value())
                 .put("office", check.parties().office().value());
+        siteOf(stored).ifPresent(site -> json.withObjectProperty("payee").put("site", site.value()));
         json.put("received", Instant.ofEpochMilli(stored.received()).toString())
                 .put(
                         "change",

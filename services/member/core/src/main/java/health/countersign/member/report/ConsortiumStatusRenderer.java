@@ -41,7 +41,7 @@ public record ConsortiumStatusRenderer(
         epoch.features().forEach(body.putArray("forms")::add);
         ArrayNode members = body.putArray("members");
         Map<Participant, MemberProfile> profiles =
-                new ProfileRepository(epoch, session).acceptedBy(Participant.of(self.id()));
+                new ProfileRepository(epoch, session).acceptedBy(new Participant(self.id(), session.site()));
         for (Organization member : epoch.document().organizations()) {
             ObjectNode node = members.addObject();
             addMember(node, member, now);
@@ -53,7 +53,11 @@ public record ConsortiumStatusRenderer(
         for (int lane = 0; lane < epoch.document().lanes(); lane++) {
             lanes.addObject().put("lane", lane).put("version", new EpochTable(session).version(lane));
         }
-        addWaiting(body.putArray("waiting"), now);
+        ArrayNode waiting = body.putArray("waiting");
+        // On a shared card, the pending changes would show a site when its competitor bills.
+        if (session.site().isEmpty()) {
+            addWaiting(waiting, now);
+        }
         return body;
     }
 
