@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.app.command.CommandResult;
+import health.countersign.app.console.LogConfigurator;
 import health.countersign.app.consortium.ConsortiumDirectoryLayout;
 import health.countersign.app.consortium.LocalKeyTokenIssuer;
 import health.countersign.consortium.keys.FoundingTerms;
@@ -15,6 +17,7 @@ import health.countersign.domain.Participant;
 import health.countersign.domain.Role;
 import health.countersign.lab.ConsortiumFixtures;
 import health.countersign.platform.auth.SiteScopes;
+import health.countersign.rules.resource.Site;
 import io.vertx.core.Vertx;
 import java.net.URI;
 import java.net.http.HttpRequest;
@@ -29,6 +32,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -41,7 +45,26 @@ class SiteGatewayIT {
     private static final Participant EAST = Participant.parse("host/east");
     private static final Participant PLAN = Participant.parse("plan");
     private static final String ORDER = "OBR|1|P%1$s|F%1$s|24323-8^Panel^LN|||20261222073000\rOBX|1|NM|K||%1$s||||||F";
+    private static final Map<Participant, String> NPIS = Map.of(SOUTH, "1234567893", EAST, "1912301953");
     private static final JsonMapper JSON = new JsonMapper();
+    private static final String CLAIM = """
+            ISA*00**00**ZZ*SOUTH*ZZ*COUNTERSIGN*260410*0900*^*00501*000000008*0*P*:~
+            GS*HC*SOUTH*COUNTERSIGN*20260410*0900*8*X*005010X222A1~ST*837*0001*005010X222A1~
+            BHT*0019*00*B8*20260410*0900*CH~NM1*41*2*SOUTH*****46*SOUTH~PER*IC*DESK*TE*5550100100~
+            NM1*40*2*COUNTERSIGN*****46*COUNTERSIGN~HL*1**20*1~NM1*85*2*SOUTH*****XX*1234567893~
+            N3*12 SHORE ROAD~N4*MADISON*WI*537030001~REF*EI*390000001~HL*2*1*22*0~SBR*P*18*******CI~
+            NM1*IL*1*IBARRA*IDA****MI*M8~N3*4 BIRCH LANE~N4*MADISON*WI*53703~DMG*D8*19750403*F~
+            NM1*PR*2*EXAMPLE HEALTH PLAN*****PI*70001~CLM*C8*200***11:B:1*Y*A*Y*Y~REF*EA*8~HI*ABK:J069~
+            LX*1~SV1*HC:99214*200*UN*1***1~DTP*472*D8*20260402~SE*24*0001~GE*1*8~IEA*1*000000008~
+            """;
+    private static final String REMITTANCE = """
+            ISA*00**00**ZZ*PLAN*ZZ*COUNTERSIGN*260420*0900*^*00501*000000009*0*P*:~
+            GS*HP*PLAN*COUNTERSIGN*20260420*0900*9*X*005010X221A1~ST*835*0001~
+            BPR*I*110*C*CHK************20260420~TRN*1*K8*1410009999~N1*PR*EXAMPLE HEALTH PLAN~N3*PO BOX 41~
+            N4*SAINT PAUL*MN*551010041~REF*2U*70001~PER*BL*DESK*TE*5550100222~N1*PE*SOUTH*XX*1234567893~LX*1~
+            CLP*C8*1*200*115*25*12*ICN8*11*1~NM1*QC*1*IBARRA*IDA****MI*M8~SVC*HC:99214*200*115**1~DTM*472*20260402~
+            CAS*CO*45*60~CAS*PR*3*25~PLB*1234567893*20261231*L6*5~SE*18*0001~GE*1*9~IEA*1*000000009~
+            """;
 
     private static final Map<Participant, MllpReceiver> WARDS = new HashMap<>();
     private static final Map<Participant, LocalGatewayRunner> GATEWAYS = new HashMap<>();
@@ -51,6 +74,7 @@ class SiteGatewayIT {
 
     @BeforeAll
     static void start(@TempDir Path directory) throws Exception {
+        LogConfigurator.quiet(false);
         vertx = Vertx.vertx();
         ConsortiumDirectoryLayout files = new ConsortiumDirectoryLayout(directory.resolve("data"));
         List<PlannedFoundingMember> founders = List.of(
@@ -61,9 +85,9 @@ class SiteGatewayIT {
                 files,
                 FoundingTerms.withDefaults("sites", founders, "embedded")
                         .withProfiles(Map.of(PLAN.member(), FoundingTerms.SAMPLE_INSURER)));
-        for (String site : List.of("south", "east")) {
-            CommandResult.runIn(files, "site", "add", site, "--name", site, "--as", "host")
-                    .ok();
+        Stream.of(HOST, SOUTH, EAST, PLAN).forEach(caller -> TOKENS.put(caller, issueToken(caller)));
+        for (Participant site : List.of(SOUTH, EAST)) {
+            addSite(site);
         }
         for (Participant owner : List.of(HOST, SOUTH, EAST, PLAN)) {
             WARDS.put(owner, new MllpReceiver(vertx));
@@ -76,8 +100,28 @@ class SiteGatewayIT {
                             false,
                             Optional.of(feed).filter(_ -> owner.site().isPresent())));
             GATEWAYS.get(owner).start(List.of(owner.value()));
-            TOKENS.put(owner, issueToken(owner));
         }
+    }
+
+    private static void addSite(Participant site) {
+        ObjectNode entry = new Site(site.site().orElseThrow(), "Site " + site).entry();
+        entry.withArrayProperty("extension")
+                .addObject()
+                .put("url", "https://countersign.health/profile")
+                .putArray("extension")
+                .addObject()
+                .put("url", "npi")
+                .put("valueString", NPIS.get(site));
+        put(HOST, "Organization/" + entry.path("id").asText(), entry.toString());
+    }
+
+    private static void put(Participant author, String name, String resource) {
+        URI address = consortium.addresses().services().get(author.member()).resolve("/fhir/" + name);
+        HttpRequest.Builder request = ConsortiumFixtures.request(address, TOKENS.get(author))
+                .header("content-type", "application/fhir+json")
+                .PUT(HttpRequest.BodyPublishers.ofString(resource));
+        eventually(
+                () -> assertThat(ConsortiumFixtures.send(request).statusCode()).isIn(200, 201));
     }
 
     private static String issueToken(Participant caller) {
@@ -85,7 +129,8 @@ class SiteGatewayIT {
         return caller.site()
                 .map(site -> issuer.withUserClaims(Map.of(SiteScopes.CLAIM, site.name()))
                         .token(site.host(), "clerk", SiteScopes.ALL))
-                .orElseGet(() -> issuer.token(caller.member(), "clerk", Set.of("cards:read", "cards:write")));
+                .orElseGet(() ->
+                        issuer.token(caller.member(), "clerk", Set.of("cards:read", "cards:write", "profile:write")));
     }
 
     @AfterAll
@@ -201,6 +246,52 @@ class SiteGatewayIT {
 
         eventually(() ->
                 assertThat(call(SOUTH, gateway(SOUTH, path), "").statusCode()).isIn(404, 410));
+    }
+
+    @Test
+    void onlyTheBillingSiteGetsThePayersCheck() throws Exception {
+        String patient = pid("8", "Ibarra^Ida", "19750403").replace("^MR", "^MR~529418836^^^SSA^SS");
+        deliver(SOUTH, "ADT^A04", patient, coverage("M8"));
+        String id = JSON.readTree(read(SOUTH, "/fhir/Patient?identifier=8"))
+                .at("/entry/0/resource/id")
+                .asText();
+        put(SOUTH, "Encounter/v8", """
+                {"resourceType": "Encounter", "id": "v8", "status": "finished", "class": {"code": "AMB"},
+                 "subject": {"reference": "Patient/%s"}, "period": {"start": "2026-04-02", "end": "2026-04-02"},
+                 "serviceProvider": {"identifier": {"system": "http://hl7.org/fhir/sid/us-npi", "value": "%s"}}}
+                """.formatted(id, NPIS.get(SOUTH)));
+        deliver(EAST, "ADT^A04", patient.replace("||8^^^&2.999.1", "||9^^^&2.999.2"));
+        eventually(() -> assertThat(read(EAST, "/fhir/Patient?identifier=8")).contains("Ibarra"));
+
+        deliverFile(SOUTH, "/v1/claims", CLAIM);
+        eventually(() -> assertThat(
+                        call(PLAN, gateway(PLAN, "/v1/claims?number=C8"), "").body())
+                .contains("CLM*C8*200"));
+        deliverFile(PLAN, "/v1/remittances", REMITTANCE);
+
+        eventually(() -> assertThat(call(SOUTH, gateway(SOUTH, "/v1/remittances?number=C8"), "")
+                        .body())
+                .contains("BPR*I*110", "TRN*1*K8", "CLP*C8*1*200*115", "PLB*"));
+        for (Participant other : List.of(EAST, HOST)) {
+            for (String query : List.of("number=C8", "number=K8", "since=2026-01-01T00:00:00Z")) {
+                HttpResponse<String> response = call(other, gateway(other, "/v1/remittances?format=json&" + query), "");
+                assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
+                assertThat(response.body()).doesNotContain("IBARRA", "K8", "C8");
+            }
+        }
+        assertThat(read(EAST, "/v1/checks")).doesNotContain("K8");
+        assertThat(read(EAST, "/v1/trace/C8")).doesNotContain("billing");
+        assertThat(read(HOST, "/v1/checks")).contains("K8", SOUTH.value());
+    }
+
+    private static void deliverFile(Participant sender, String path, String file) {
+        eventually(() -> {
+            JsonNode report =
+                    JSON.readTree(call(sender, gateway(sender, path), file).body());
+            assertThat(report.at("/claims/0/state").asText())
+                    .as(report.toString())
+                    .isEqualTo("delivered");
+        });
     }
 
     private static String pid(String number, String name, String birthDate) {
