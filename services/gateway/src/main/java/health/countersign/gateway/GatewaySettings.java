@@ -73,9 +73,8 @@ public record GatewaySettings(
             throw new IllegalArgumentException(
                     "must not use the name '" + PayerResponseHandler.NAME + "' in 'mllp' or 'feeds' of a payer");
         }
-        if (owner.participant().site().isPresent()
-                && (x12.isPayer() || subscriptions.events().isPresent())) {
-            throw new IllegalArgumentException("must not combine 'site' with 'subscriptions.events' or a payer's role");
+        if (owner.participant().site().isPresent() && x12.isPayer()) {
+            throw new IllegalArgumentException("must not combine 'site' with a payer's role");
         }
         if (auth.outbound().isEmpty()) {
             throw new IllegalArgumentException(

@@ -133,9 +133,10 @@ public final class GatewayVerticle extends VerticleBase {
                 Map.of("/fhir/", new SubscriptionProblems()),
                 () -> Future.succeededFuture(List.of()));
         RequestSpan.mount(router, tracer);
-        router.route("/v1/*").handler(new BearerAuthHandler(authenticator));
-        settings.participant().site().ifPresent(site -> router.route("/v1/*").handler(new SiteAccessHandler(site)));
-        router.route("/fhir/*").handler(new BearerAuthHandler(authenticator));
+        for (String path : List.of("/v1/*", "/fhir/*")) {
+            router.route(path).handler(new BearerAuthHandler(authenticator));
+            settings.participant().site().ifPresent(site -> router.route(path).handler(new SiteAccessHandler(site)));
+        }
         new SecurityApi(settings.organization(), settings.mllp(), settings.feeds()).mount(router);
         return router;
     }

@@ -10,7 +10,10 @@ public final class SiteScopes {
     public static final String CLAIM = "hosted_site";
 
     private static final Map<String, String> MEMBER_SCOPES =
-            Map.of("site:read", "cards:read", "site:write", "cards:write");
+            Map.of("site:read", "cards:read", "site:write", "cards:write", "site:subscribe", "subscriptions:write");
+
+    /** The scopes of a site's staff. */
+    public static final Set<String> STAFF = Set.of("site:read", "site:write");
 
     public static final Set<String> ALL = MEMBER_SCOPES.keySet();
 

@@ -1,5 +1,6 @@
 package health.countersign.lab.local;
 
+import health.countersign.lab.subscription.EndpointStub;
 import static health.countersign.processes.Eventually.eventually;
 import static health.countersign.processes.Eventually.until;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -206,6 +207,46 @@ class SiteGatewayIT {
                 () -> assertThat(String.join("", WARDS.get(SOUTH).messages())).contains("|44.4|"));
         assertThat(String.join("", WARDS.get(SOUTH).messages())).doesNotContain("Fontaine", "|33.3|", "|66.6|");
         assertThat(call(SOUTH, gateway(SOUTH, "/v1/messages"), "").body()).doesNotContain("feed-change");
+    }
+
+    @Test
+    void subscriptionDeliversOnlyTheSitesPatients() throws Exception {
+        try (EndpointStub endpoint = new EndpointStub()) {
+            String path = subscribe(SOUTH, endpoint.url("south"));
+            subscribe(EAST, endpoint.url("east"));
+
+            deliver(EAST, "ORU^R01", pid("8", "Ingram^Ida", "19520314"), ORDER.formatted("88.8"));
+            eventually(() -> assertThat(endpoint.arrivals("east").toString()).contains("88.8"));
+            deliver(SOUTH, "ORU^R01", pid("9", "Jarvis^Joy", "19930826"), ORDER.formatted("99.9"));
+            eventually(() -> assertThat(endpoint.arrivals("south").toString()).contains("99.9"));
+
+            assertThat(endpoint.arrivals("south").toString()).doesNotContain("88.8");
+            assertThat(call(SOUTH, gateway(SOUTH, path + "/$events"), "").body())
+                    .contains("99.9")
+                    .doesNotContain("88.8", "\"error\"");
+            assertThat(call(EAST, gateway(EAST, path), "").statusCode()).isEqualTo(404);
+            for (Participant other : List.of(EAST, HOST)) {
+                assertThat(call(other, gateway(SOUTH, path), "").statusCode()).isEqualTo(403);
+            }
+        }
+    }
+
+    /** Subscribes to a site's results, and returns the path of the active subscription. */
+    private static String subscribe(Participant site, String endpoint) throws Exception {
+        String subscription = """
+                {"resourceType": "Subscription", "status": "requested", "reason": "Results",
+                 "criteria": "http://hl7.org/fhir/us/core/SubscriptionTopic/patient-data-feed",
+                 "channel": {"type": "rest-hook", "endpoint": "%s", "payload": "application/fhir+json",
+                  "_payload": {"extension": [{"url": "%s-payload-content", "valueCode": "full-resource"}]}}}"""
+                .formatted(endpoint, "http://hl7.org/fhir/uv/subscriptions-backport/StructureDefinition/backport");
+        URI address = gateway(site, "/fhir/Subscription");
+        HttpResponse<String> created = ConsortiumFixtures.send(ConsortiumFixtures.request(address, TOKENS.get(site))
+                .header("content-type", "application/fhir+json")
+                .POST(HttpRequest.BodyPublishers.ofString(subscription)));
+        assertThat(created.statusCode()).as(created.body()).isEqualTo(201);
+        URI location = address.resolve(created.headers().firstValue("location").orElseThrow());
+        eventually(() -> assertThat(call(site, location, "").body()).contains("\"status\":\"active\""));
+        return location.getPath();
     }
 
     @Test

@@ -11,7 +11,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /** A loopback server with any number of named endpoints, which record the notifications that they accept. */
-final class EndpointStub implements AutoCloseable {
+public final class EndpointStub implements AutoCloseable {
     private final Vertx vertx = Vertx.vertx();
     private final Map<String, List<Arrival>> accepted = new ConcurrentHashMap<>();
     private final Set<String> down = ConcurrentHashMap.newKeySet();
@@ -23,9 +23,9 @@ final class EndpointStub implements AutoCloseable {
             .actualPort();
 
     /** A request body, and the {@link System#nanoTime} at which it arrived. */
-    record Arrival(String body, long nanos) {}
+    public record Arrival(String body, long nanos) {}
 
-    String url(String name) {
+    public String url(String name) {
         return "http://127.0.0.1:" + port + "/" + name;
     }
 
@@ -44,7 +44,7 @@ final class EndpointStub implements AutoCloseable {
         until(() -> triedWhileDown.contains(name));
     }
 
-    List<Arrival> arrivals(String name) {
+    public List<Arrival> arrivals(String name) {
         return accepted.computeIfAbsent(name, first -> new CopyOnWriteArrayList<>());
     }
 

@@ -159,7 +159,7 @@ public final class TokenCommand extends ConsoleCommand {
         SiteId id = ArgumentCheck.id(site, "a site", name -> new SiteId(host, name));
         ArgumentCheck.requireOneOf("--scope", List.copyOf(scopes), new TreeSet<>(SiteScopes.ALL));
         return issuer.withUserClaims(Map.of(SiteScopes.CLAIM, id.name()))
-                .token(host, subject, scopes.isEmpty() ? SiteScopes.ALL : scopes);
+                .token(host, subject, scopes.isEmpty() ? SiteScopes.STAFF : scopes);
     }
 
     private String cdsClientJwt(LocalKeyTokenIssuer issuer, OrganizationId id) {

@@ -177,14 +177,12 @@ public record GatewaySettingsWriter(ConsortiumDirectoryLayout files, Participant
         gateway.withObject("/mllp/" + ENDPOINT).put("time-zone", zone);
         gateway.putObject("cda").put("time-zone", zone);
         gateway.withObject("/x12").put("zone", zone);
-        if (owner.site().isEmpty()) {
-            gateway.putObject("subscriptions")
+        gateway.putObject("subscriptions")
                     .put("events", addresses.notification().toString())
                     .put("audience", addresses.audiences().notification())
                     .putArray("networks")
                     .add("127.0.0.0/8")
                     .add("::1");
-        }
         return gateway;
     }
 

@@ -58,8 +58,9 @@ record Subscription(
         return state.status();
     }
 
+    /** A site's URL is relative, because its gateway does not know its own public address. */
     String url() {
-        return definition.base() + "/Subscription/" + id;
+        return (definition.ofSite() ? "" : definition.base() + "/") + "Subscription/" + id;
     }
 
     /** Returns whether events are numbered. They also are in the status {@code error}, so that none is lost. */

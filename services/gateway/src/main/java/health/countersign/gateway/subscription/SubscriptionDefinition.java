@@ -1,5 +1,6 @@
 package health.countersign.gateway.subscription;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Instant;
 import java.util.Set;
@@ -14,6 +15,7 @@ import java.util.Set;
  * @param provenance whether the client that last wrote the subscription may read Provenance resources
  * @param patient the Patient that the filters name, or {@link PatientVersion#NONE}
  * @param adjusted whether filters were removed, and the client has yet to accept the remaining ones
+ * @param ofSite whether a site has created it, which manages it at the gateway and not below {@code base}
  */
 record SubscriptionDefinition(
         ObjectNode resource,
@@ -21,7 +23,8 @@ record SubscriptionDefinition(
         Set<String> types,
         boolean provenance,
         PatientVersion patient,
-        boolean adjusted) {
+        boolean adjusted,
+ @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean ofSite) {
 
     /** A Patient's id, and a change that wrote the Patient. That change is erased only with the whole card. */
     record PatientVersion(String id, String change) {
@@ -35,6 +38,6 @@ record SubscriptionDefinition(
                 .put("reason", "Erased")
                 .put("end", now.toString());
         rest.withObjectProperty("channel").retain("type", "payload", "_payload");
-        return new SubscriptionDefinition(rest, base, types, provenance, PatientVersion.NONE, false);
+        return new SubscriptionDefinition(rest, base, types, provenance, PatientVersion.NONE, false, ofSite);
     }
 }

@@ -29,7 +29,7 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * The routes below {@code /fhir/Subscription}, to which the organization's service forwards requests.
+ * The routes below {@code /fhir/Subscription}, to which the organization's service forwards requests. A site calls them directly.
  *
  * @param defaultBase the FHIR base URL for a request that was not forwarded
  */

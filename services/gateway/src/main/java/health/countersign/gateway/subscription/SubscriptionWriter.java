@@ -126,7 +126,7 @@ record SubscriptionWriter(
         return checkAddress(request)
                 .compose(allowed -> findPatient(request.criteria().patients(), old))
                 .map(patient ->
-                        new SubscriptionDefinition(resource, base, types, provenance, patient, request.adjusted()));
+                        new SubscriptionDefinition(resource, base, types, provenance, patient, request.adjusted(), caller.site().isPresent()));
     }
 
     /** Fails with 403 unless the caller may read all resources of each type by their ids. */

@@ -1,5 +1,7 @@
 package health.countersign.member.admission;
 
+import health.countersign.rules.resource.Site;
+import health.countersign.rules.resource.SiteTag;
 import static health.countersign.member.InMemoryConsortium.NOW;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -291,11 +293,8 @@ class AdmissionTest extends AdmissionTestBase {
         assertThat(unfollowed(29)).isEmpty();
         assertThat(unfollowed(31)).containsExactly(AuditAction.ADMISSION);
         exchangeKeys();
-        ProposalSubmitted ofSite = sign(SOUTH, first, visit("e0"));
-        commit(ofSite);
-        member(NORTH)
-                .run(session ->
-                        new SiteCardTable(session).onProposed(ofSite.proposal(), new SiteId(id(SOUTH), "west")));
+        Site west = new Site(new SiteId(id(SOUTH), "west"), "West");
+        write(SOUTH, first, new Content.Entry("Encounter", "e0", SiteTag.replace(visit("e0").body(), Optional.of(west))));
         assertThat(unfollowed(31))
                 .as("after care by one of the provider's sites")
                 .hasSize(1);

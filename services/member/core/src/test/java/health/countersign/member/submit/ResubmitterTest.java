@@ -1,5 +1,6 @@
 package health.countersign.member.submit;
 
+import health.countersign.rules.resource.SiteTag;
 import static health.countersign.member.InMemoryConsortium.change;
 import static health.countersign.member.InMemoryConsortium.observation;
 import static health.countersign.processes.Eventually.await;
@@ -96,7 +97,7 @@ class ResubmitterTest extends InMemoryConsortiumTestBase {
         Bytes admission =
                 Bytes.of(FhirJsonCodec.bytes(new SiteAdmission(site, CardId.random(), isAdmitted).resource()));
         Proposal old = proposeRepeating("final");
-        hospital.run(session -> new SiteCardTable(session).onProposed(old, site.id()));
+        hospital.run(session -> new SiteCardTable(session).onProposed(old, SiteTag.replace(admission, Optional.of(site))));
         consortium.commit(hospital.sign(InMemoryConsortium.change(
                 card, new Content.Entry(Site.TYPE, SiteAdmission.entryId(site.id()), admission))));
         end(expired(old));
