@@ -95,6 +95,10 @@ EntryDescription:
       $ref: "#/components/schemas/Texts"
     dosage: {type: string}
     result: {$ref: "#/components/schemas/ResultReading"}
+    billing:
+      description: The formatted amounts and other details of a claim, or of an entry that belongs to one.
+      type: object
+      additionalProperties: true
     rivals:
       description: The statements of other sources that contradict the values of a stored entry.
       type: array
