@@ -63,6 +63,30 @@ class SharingIT {
         eventually(() -> assertThat(parties()).containsExactly(OFFICE, CLINIC, HOSPITAL, PARTNER));
         assertBothVerifiersAcceptPack();
         assertNewSiteLacksTheCard();
+        assertSiteAcceptsPlanAndOfficeAcceptsSite();
+    }
+
+    private void assertSiteAcceptsPlanAndOfficeAcceptsSite() {
+        String profile = "{'extension':[{'url':'https://countersign.health/profile',"
+                + "'extension':[{'url':'%s','valueString':'%s'}]}]}";
+        String entry = "/fhir/Organization/hosted-site-south";
+        write(HOSPITAL, get(HOSPITAL, entry).mergeIn(json(profile.formatted("npi", "1234567893"))));
+        write(
+                PLAN,
+                json(profile.formatted("payerId", "55555"))
+                        .put("resourceType", "Organization")
+                        .put("id", "profile-insurer")
+                        .put("name", "Profile"));
+
+        eventually(() -> cli.run("profile", "accept", PLAN, "--site", "south", "--as", HOSPITAL)
+                .ok());
+        eventually(() -> cli.run("profile", "accept", HOSPITAL + "/south", "--as", OFFICE)
+                .ok());
+
+        assertThat(get(HOSPITAL, entry).encode()).contains("55555", "1234567893");
+        assertThat(get(OFFICE, "/fhir/Organization/profile-" + OFFICE).encode())
+                .contains(HOSPITAL + "/south", "1234567893");
+        cli.run("profile", "accept", PLAN, "--site", "suoth", "--as", HOSPITAL).is(1, "there is no site");
     }
 
     private void assertNewSiteLacksTheCard() {

@@ -8,7 +8,7 @@ import health.countersign.consortium.keys.FoundingTerms;
 import health.countersign.consortium.keys.LocalConsortiumCreator;
 import health.countersign.consortium.keys.LocalConsortiumCreator.FoundingResult;
 import health.countersign.consortium.keys.PlannedFoundingMember;
-import health.countersign.domain.Organization;
+import health.countersign.domain.Epoch;
 import health.countersign.domain.OrganizationId;
 import health.countersign.embedded.broker.BrokerDiskSnapshot;
 import health.countersign.embedded.broker.BrokerSettings;
@@ -183,11 +183,8 @@ final class EmbeddedConsortium {
                 .toList();
     }
 
-    /** Returns the founders of this consortium, which can differ from the default {@link #founders}. */
     List<OrganizationId> memberIds() {
-        return foundingResult.consortium().document().organizations().stream()
-                .map(Organization::id)
-                .toList();
+        return Epoch.first(foundingResult.consortium().document()).members();
     }
 
     private static int freePort() {

@@ -25,7 +25,8 @@ import java.util.UUID;
 import org.junit.jupiter.api.BeforeAll;
 
 /**
- * Base class for the tests of sites that bill. South and west share one billing office. East has the other, which also works for their host.
+ * Base class for the tests of sites that bill. South and west share one billing office. East has the other, which also
+ * works for their host.
  */
 abstract class SiteBillingTestBase extends SiteTestBase {
     private static final String PAS = "http://hl7.org/fhir/us/davinci-pas/StructureDefinition/";
@@ -129,17 +130,21 @@ abstract class SiteBillingTestBase extends SiteTestBase {
 
     /** Returns a claim to the sample insurer. All claims have the same number, as those of competitors can. */
     static String claim(Registration card, String provider, JsonObject visit, int charge) {
-        return ("{'resourceType':'Claim','status':'active','use':'claim','type':{'text':'professional'},'created':'2026-04-10',"
-                        + "'identifier':[{'system':'urn:claims','value':'C1'}],'priority':{'text':'normal'},'patient':%s,'provider':%s,"
+        return ("{'resourceType':'Claim','status':'active','use':'claim','type':{'text':'professional'},"
+                        + "'created':'2026-04-10',"
+                        + "'identifier':[{'system':'urn:claims','value':'C1'}],'priority':{"
+                        + "'text':'normal'},'patient':%s,'provider':%s,"
                         + "'insurer':{'identifier':{'value':'70001'}},"
                         + "'insurance':[{'sequence':1,'focal':true,'coverage':{'identifier':{'value':'M1'}}}],"
-                        + "'item':[{'sequence':1,'productOrService':{'text':'Visit'},'encounter':[{'reference':'%s'}]}],"
+                        + "'item':[{'sequence':1,'productOrService':{'text':'Visit'},'encounter':[{"
+                        + "'reference':'%s'}]}],"
                         + "'total':{'value':%d,'currency':'USD'}}")
                 .formatted(card.reference(), provider, nameOf(visit), charge);
     }
 
     static String response(Registration card, String claim, String use, String note) {
-        return ("{'resourceType':'ClaimResponse','status':'active','use':'%s','type':{'text':'professional'},'created':'2026-04-20',"
+        return ("{'resourceType':'ClaimResponse','status':'active','use':'%s','type':{"
+                        + "'text':'professional'},'created':'2026-04-20',"
                         + "'outcome':'complete','disposition':'%s','patient':%s,'request':{'reference':'%s'},"
                         + "'insurer':{'identifier':{'system':'%s','value':'%s'}}%s}")
                 .formatted(
@@ -151,7 +156,8 @@ abstract class SiteBillingTestBase extends SiteTestBase {
                         PLAN,
                         use.equals("claim")
                                 ? ""
-                                : ",'item':[{'itemSequence':1,'adjudication':[{'category':{'text':'submitted'},'extension':[{'url':'"
+                                : ",'item':[{'itemSequence':1,'adjudication':[{'category':{"
+                                        + "'text':'submitted'},'extension':[{'url':'"
                                         + PAS + "extension-reviewAction',"
                                         + "'extension':[{'url':'" + PAS
                                         + "extension-reviewActionCode','valueCodeableConcept':{'coding':[{"
@@ -159,7 +165,8 @@ abstract class SiteBillingTestBase extends SiteTestBase {
     }
 
     static String payment(String claim, int amount) {
-        return ("{'resourceType':'PaymentNotice','status':'active','created':'2026-04-21','request':%s,'payment':{'display':'Check'},"
+        return ("{'resourceType':'PaymentNotice','status':'active','created':'2026-04-21','request':%s,"
+                        + "'payment':{'display':'Check'},"
                         + "'recipient':{'display':'Practice'},'amount':{'value':%d,'currency':'USD'}}")
                 .formatted(claim, amount);
     }
@@ -168,12 +175,16 @@ abstract class SiteBillingTestBase extends SiteTestBase {
     static String authorizationRequest(Person person, String note) {
         String claim =
                 ("{'resourceType':'Claim','id':'c','status':'active','use':'preauthorization','created':'2026-04-01',"
-                                + "'type':{'text':'professional'},'priority':{'text':'normal'},'identifier':[{'system':'urn:requests','value':'R1'}],"
-                                + "'patient':{'reference':'Patient/p'},'provider':{'display':'Front desk'},'insurer':{'identifier':{'value':'70001'}},"
+                                + "'type':{'text':'professional'},'priority':{'text':'normal'},"
+                                + "'identifier':[{'system':'urn:requests','value':'R1'}],"
+                                + "'patient':{'reference':'Patient/p'},'provider':{'identifier':{'system':'http://hl7.org/fhir/sid/us-npi','value':'1999999984'}},"
+                                + "'insurer':{'identifier':{'value':'70001'}},"
                                 + "'insurance':[{'sequence':1,'focal':true,'coverage':{'identifier':{'value':'M1'}}}],"
-                                + "'item':[{'sequence':1,'productOrService':{'text':'%s','coding':[{'system':'http://www.ama-assn.org/go/cpt','code':'72148'}]}}]}")
+                                + "'item':[{'sequence':1,'productOrService':{'text':'%s','coding':[{"
+                                + "'system':'http://www.ama-assn.org/go/cpt','code':'72148'}]}}]}")
                         .formatted(note);
-        return ("{'resourceType':'Bundle','type':'collection','entry':[{'fullUrl':'https://ehr.example/Claim/c','resource':%s},"
+        return ("{'resourceType':'Bundle','type':'collection','entry':[{"
+                        + "'fullUrl':'https://ehr.example/Claim/c','resource':%s},"
                         + "{'fullUrl':'https://ehr.example/Patient/p','resource':%s}]}")
                 .formatted(claim, person.patient().replaceFirst("\\{", "{'id':'p',"));
     }

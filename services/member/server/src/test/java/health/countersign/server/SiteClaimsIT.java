@@ -8,21 +8,26 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.domain.CardId;
 import health.countersign.domain.MemberProfile;
 import health.countersign.domain.Participant;
+import health.countersign.fhir.value.ConfidentialityCodes;
 import health.countersign.member.profile.ProfileResource;
 import health.countersign.store.entry.FhirIdAndSearchIndex;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.client.HttpResponse;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.stream.Stream;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** Checks that competing sites bill one payer on the card of a shared patient, and that each has only its own claims. */
+/**
+ * Checks that competing sites bill one payer on the card of a shared patient, and that each has only its own claims.
+ */
 class SiteClaimsIT extends SiteBillingTestBase {
     private static final String SECRET = "Canaryline";
     private static final int CHARGE = 987_654_321;
@@ -66,7 +71,9 @@ class SiteClaimsIT extends SiteBillingTestBase {
         return "Claim/" + reference.substring(reference.lastIndexOf('/') + 1);
     }
 
-    /** Returns a request about south's claims for each billing route, and for the generic routes that can show claims. */
+    /**
+     * Returns a request about south's claims for each billing route, and for the generic routes that can show claims.
+     */
     private Map<String, String> requests() {
         Map<String, String> requests = new TreeMap<>();
         Stream<String> generic = Stream.of("", "/history", "/proposals", "/chart", "/changes/:change/proof")
@@ -130,27 +137,42 @@ class SiteClaimsIT extends SiteBillingTestBase {
             secrets.forEach(name -> assertHidden(rival, name));
         }
         List<String> hidden = new ArrayList<>(List.of(SECRET, "98765432", "not available to sites"));
-        secrets.forEach(name -> hidden.add(name.substring(name.indexOf('/') + 1)));
+        secrets.forEach(name -> hidden.addAll(idsOf(name)));
         SoftAssertions.assertSoftly(softly -> requests().forEach((route, body) -> {
-            softly.assertThat(send(SOUTH, route, body).statusCode()).as(route).isEqualTo(200);
+            HttpResponse<Buffer> own = send(SOUTH, route, body);
+            softly.assertThat(own.statusCode())
+                    .as(route + " " + own.bodyAsString())
+                    .isEqualTo(200);
             for (String rival : List.of(EAST, WEST)) {
                 HttpResponse<Buffer> response = send(rival, route, body);
                 String text = response.bodyAsString();
                 softly.assertThat(response.statusCode()).as(route + " " + text).isIn(200, 404, 422);
                 softly.assertThat(text).as(rival + " " + route).doesNotContain(hidden);
                 if (rival.equals(WEST)) {
-                    softly.assertThat(text).as(route).doesNotContain(person.family(), southVisit.getString("id"));
+                    softly.assertThat(text)
+                            .as(route)
+                            .doesNotContain(person.family())
+                            .doesNotContain(idsOf(nameOf(southVisit)));
                 }
             }
         }));
+        assertOwnReports();
+    }
+
+    private void assertOwnReports() {
         assertThat(text(SOUTH, "/v1/receivables?list=all"))
-                .contains(nameOf(southClaim), "987654321")
-                .doesNotContain(nameOf(eastClaim));
+                .contains(southClaim.getString("id"), "987654321")
+                .doesNotContain(eastClaim.getString("id"));
         assertThat(text(EAST, "/v1/receivables?list=all")).contains(nameOf(eastClaim));
         assertThat(text(SOUTH, "/v1/unbilled-visits"))
                 .contains(nameOf(unbilled))
                 .doesNotContain(nameOf(southVisit));
-        assertThat(text(EAST, "/v1/unbilled-visits")).doesNotContain(nameOf(unbilled), nameOf(southVisit));
+        assertThat(text(EAST, "/v1/unbilled-visits"))
+                .doesNotContain(idsOf(nameOf(unbilled)))
+                .doesNotContain(idsOf(nameOf(southVisit)));
+        assertThat(send(SOUTH, "POST /fhir/Claim/$inquire", authorizationRequest(person, "MRI"))
+                        .bodyAsString())
+                .contains(SECRET);
         assertThat(text(SOUTH, "/v1/authorizations?list=all")).contains(request);
         assertThat(text(SOUTH, "/v1/authorizations/report")).contains(PLAN);
         assertThat(text(WEST, "/v1/authorizations/report")).doesNotContain(PLAN);
@@ -158,18 +180,23 @@ class SiteClaimsIT extends SiteBillingTestBase {
                 .isZero();
     }
 
-    /** Another site would know a site's entry only by its global id. */
-    private void assertHidden(String reader, String name) {
+    /** Returns an entry's id on the card, and its global id, which a site sees unless it has written the entry. */
+    private List<String> idsOf(String name) {
         String[] parts = name.split("/", 2);
-        for (String id :
-                List.of(parts[1], FhirIdAndSearchIndex.globalId(new CardId(card.card()), parts[0], parts[1]))) {
-            expect(404, send(reader, "GET /fhir/%s/%s".formatted(parts[0], id), ""));
-        }
+        return List.of(parts[1], FhirIdAndSearchIndex.globalId(new CardId(card.card()), parts[0], parts[1]));
+    }
+
+    private void assertHidden(String reader, String name) {
+        String type = name.substring(0, name.indexOf('/'));
+        idsOf(name).forEach(id -> expect(404, send(reader, "GET /fhir/%s/%s".formatted(type, id), "")));
     }
 
     @Test
     void competitorAndItsOfficeChangeNothing() {
-        JsonObject canceled = southClaim.copy().put("status", "cancelled");
+        JsonObject canceled = southClaim
+                .copy()
+                .put("status", "cancelled")
+                .put("patient", JsonObject.of("reference", "Patient/" + atEast.id()));
         String paid = payment("{'reference':'%s'}".formatted(nameOf(southClaim)), 5);
         String changes = "POST /v1/cards/%s/changes".formatted(card.card());
         awaitAt(RIVAL_OFFICE, nameOf(eastClaim));
@@ -181,7 +208,8 @@ class SiteClaimsIT extends SiteBillingTestBase {
                             changes,
                             "{'entries':[{'resource':%s}],'bases':{'%s':'%s'}}"
                                     .formatted(canceled, nameOf(southClaim), versionOf(southClaim))));
-            assertThat(put(rival, canceled).statusCode()).isIn(403, 409, 412);
+            HttpResponse<Buffer> update = put(rival, canceled);
+            assertThat(update.statusCode()).as(update::bodyAsString).isIn(403, 409, 412);
             assertThat(send(rival, "POST /fhir/PaymentNotice", paid).statusCode())
                     .isIn(403, 422);
             expect(403, send(rival, "POST /fhir/Claim", claim(atEast, "{'display':'South Orthopedics'}", unbilled, 1)));
@@ -238,7 +266,8 @@ class SiteClaimsIT extends SiteBillingTestBase {
             Registration patient = register(site, Person.next());
             JsonObject claim = write(
                     site,
-                    "{'resourceType':'Invoice','status':'issued','subject':%s,'recipient':{'identifier':{'value':'70003'}}}"
+                    ("{'resourceType':'Invoice','status':'issued','subject':%s,"
+                                    + "'recipient':{'identifier':{'value':'70003'}}}")
                             .formatted(patient.reference()));
             if (site.equals(SOUTH)) {
                 assertThat(text(site, "/v1/cards/" + patient.card())).doesNotContain(OTHER_PLAN);
@@ -246,6 +275,45 @@ class SiteClaimsIT extends SiteBillingTestBase {
                 awaitAt(OTHER_PLAN, nameOf(claim));
             }
         }
+    }
+
+    @Test
+    void checkForSitesWithDifferentOfficesReachesOnlyTheirHost() {
+        String path = "/v1/checks/" + UUID.randomUUID();
+        String check = ("{'number':'K1','date':'2026-04-20','currency':'USD','total':10,'payer':{'id':'70001'},"
+                        + "'payee':{'npi':'%s'},'lines':[{'kind':'claim','amount':10,'charge':20,'number':'C1',"
+                        + "'patient':{'family':'%s'}}]}")
+                .formatted(NPIS.get(SOUTH), person.family());
+        succeed(send(PLAN, "PUT " + path, check));
+
+        eventually(() -> text(HOST, path));
+        Stream.of(OFFICE, RIVAL_OFFICE).forEach(office -> expect(404, send(office, "GET " + path, "")));
+        expect(403, send(SOUTH, "GET " + path, ""));
+        assertThat(text(EAST, "/fhir/PaymentReconciliation") + text(EAST, "/v1/cards"))
+                .doesNotContain("K1");
+    }
+
+    @Test
+    void onlyTheSitesOwnOfficeBillsItsRestrictedVisit() {
+        Person shared = Person.next();
+        Registration first = register(SOUTH, shared);
+        Registration second = admit(EAST, shared, first);
+        JsonObject visit = visit(SOUTH, first);
+        JsonObject label = JsonObject.of("system", ConfidentialityCodes.SYSTEM, "code", "R");
+        succeed(put(SOUTH, visit.put("meta", JsonObject.of("security", JsonArray.of(label)))));
+        String search =
+                "/v1/cards/%s/visits?from=2026-04-02&to=2026-04-02&zone=UTC&author=%s".formatted(first.card(), HOST);
+        awaitAt(RIVAL_OFFICE, "Patient/" + first.id());
+
+        assertThat(text(OFFICE, search)).contains("Encounter/");
+        assertThat(text(RIVAL_OFFICE, search) + text(EAST, search)).doesNotContain("Encounter/");
+        JsonObject claim = write(OFFICE, claim(first, npiOf(SOUTH), visit, 100));
+        awaitAt(SOUTH, nameOf(claim));
+        assertThat(text(SOUTH, "/fhir/" + nameOf(claim))).contains("confidential");
+        expect(404, send(EAST, "GET /fhir/" + nameOf(claim), ""));
+        assertThat(send(EAST, "POST /fhir/Claim", claim(second, npiOf(EAST), visit, 100))
+                        .statusCode())
+                .isEqualTo(422);
     }
 
     @Test

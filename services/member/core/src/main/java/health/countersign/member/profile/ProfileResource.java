@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * The Organization resource in which a member keeps its profile, or that of a site. All values are extensions, because an import would
- * otherwise take the resource for a provider with the same identifier, and update it.
+ * The Organization resource in which a member keeps its profile, or that of a site. All values are extensions, because
+ * an import would otherwise take the resource for a provider with the same identifier, and update it.
  */
 public record ProfileResource(JsonNode resource) {
     public static final String TYPE = "Organization";

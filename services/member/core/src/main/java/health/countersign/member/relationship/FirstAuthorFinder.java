@@ -38,8 +38,8 @@ public record FirstAuthorFinder(SqlSession session) {
     }
 
     /**
-     * Returns the members and sites that may have recorded a visit. An office cannot read the visit, and knows only the headers
-     * of the cited version and of the changes that it builds on.
+     * Returns the members and sites that may have recorded a visit. An office cannot read the visit, and knows only the
+     * headers of the cited version and of the changes that it builds on.
      */
     public Set<Participant> candidatesOfVisit(CardId card, String visit, Optional<Header> cited) {
         return creationOfVisit(card, visit, cited).map(this::authorsOf).orElseGet(() -> authorsUpTo(cited));

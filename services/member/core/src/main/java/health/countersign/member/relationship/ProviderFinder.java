@@ -20,8 +20,8 @@ import java.util.stream.Stream;
 /** Finds the provider of an entry that continues no other entry. */
 public record ProviderFinder(Epoch epoch, SqlSession session, RelationshipResolver resolver, CardId card) {
     /**
-     * Returns the member or site that the entry names, or else the one that has recorded the billed visit. A practice that
-     * names neither bills for itself. Returns empty if several providers may have recorded the visit.
+     * Returns the member or site that the entry names, or else the one that has recorded the billed visit. A practice
+     * that names neither bills for itself. Returns empty if several providers may have recorded the visit.
      *
      * @param cited looks up the header of the cited version of a visit
      */

@@ -197,7 +197,9 @@ public final class RelationshipResolver {
         return offices;
     }
 
-    /** Returns whether an author is the provider, its host or one of its billing offices. A site bills only for itself. */
+    /**
+     * Returns whether an author is the provider, its host or one of its billing offices. A site bills only for itself.
+     */
     public boolean billsFor(Participant author, Participant provider) {
         return author.site().isPresent()
                 ? author.equals(provider)

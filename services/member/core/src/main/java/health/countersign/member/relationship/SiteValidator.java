@@ -16,8 +16,8 @@ import java.util.Set;
 /** Checks a site's entry in its host's directory before the entry is signed. */
 public record SiteValidator(Epoch epoch, SqlSession session, OrganizationId host) {
     /**
-     * Fails with 422 {@code site-invalid} if the entry is malformed, or if the member cannot host sites. The entry is also the site's
-     * profile, and fails like one.
+     * Fails with 422 {@code site-invalid} if the entry is malformed, or if the member cannot host sites. The entry is
+     * also the site's profile, and fails like one.
      */
     public void validate(JsonNode entry) {
         findFault(entry).ifPresent(fault -> {

@@ -33,8 +33,8 @@ record RelationshipHeaderCheck(LocalMember self, SqlSession session) {
     }
 
     /**
-     * If the provider has no known office, a reader leaves the check to the content, which shows who has billed. Only the content
-     * shows which of a host's sites is the provider.
+     * If the provider has no known office, a reader leaves the check to the content, which shows who has billed. Only
+     * the content shows which of a host's sites is the provider.
      */
     private boolean hasFitAudience(Epoch epoch, Header header, Relationship relationship) {
         List<OrganizationId> audience = header.audience().orElseThrow().members();

@@ -89,7 +89,8 @@ final class RelationshipSelector {
     }
 
     /**
-     * Returns the selection, or empty if the change needs no relationship. In a site's session, the author is that site.
+     * Returns the selection, or empty if the change needs no relationship. In a site's session, the author is that
+     * site.
      *
      * @throws ProblemException if the entries need different changes, if this organization has no part in them, or if
      *     they cannot reach their provider or their payer
