@@ -163,6 +163,12 @@ public final class GlobalIndexKeyBuilder {
         return starts.stream().map(Range::withPrefix).toList();
     }
 
+    /** Returns the resource type of the keys in a range that {@link #of(String, Criterion)} has returned. */
+    public static String typeOf(Range range) {
+        int start = range.start().startsWith(JOINED) ? JOINED.length() : 0;
+        return range.start().substring(start, range.start().indexOf(' ', start));
+    }
+
     /** Returns the index key of one business identifier. */
     public static String ofIdentifier(String type, String system, String value) {
         return type + " identifier=" + IndexedSearchValues.token(system, value);

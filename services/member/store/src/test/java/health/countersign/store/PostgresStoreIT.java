@@ -8,6 +8,7 @@ import health.countersign.processes.RepositoryFiles;
 import health.countersign.store.engine.PostgresSettings;
 import health.countersign.store.engine.PostgresSettings.Login;
 import health.countersign.store.engine.ReadModelDatabaseSettings;
+import health.countersign.store.engine.SqlSession;
 import health.countersign.store.engine.StoreException;
 import java.nio.file.Files;
 import java.sql.SQLException;
@@ -79,6 +80,32 @@ class PostgresStoreIT extends StoreContract {
                 """.formatted(settings.schema()));
 
         assertThat(plan).contains("resources_on_card");
+    }
+
+    @Test
+    void siteSearchesSkipTheResourcesOfOtherSites() {
+        run(PostgresStoreIT::storeSites);
+        postgres.server()
+                .execute(
+                        PostgresTestServer.DATABASE,
+                        "SET search_path = %s; ANALYZE proposals, site_cards, resources, resource_keys;"
+                                .formatted(settings.schema()));
+
+        run(session -> {
+            long before = resourcesRead(session);
+            assertSearchesOfOneSite(session);
+
+            assertThat(resourcesRead(session) - before).isBetween(1L, PATIENTS_OF_ALL_SITES / 5L);
+        });
+    }
+
+    /** The count does not fall within a transaction. */
+    private static long resourcesRead(SqlSession session) {
+        return session.one(
+                        "SELECT seq_tup_read + idx_tup_fetch FROM pg_stat_xact_user_tables"
+                                + " WHERE relid = CAST('resources' AS regclass)",
+                        row -> row.getLong(1))
+                .orElseThrow();
     }
 
     @Test

@@ -305,18 +305,14 @@ public record ResourceRepository(SqlSession session) {
     /**
      * Returns the entries that have a search index key in one of the given ranges, without duplicates.
      *
+     * @param ranges ranges that {@link GlobalIndexKeyBuilder} has returned for a criterion
      * @param limit the maximum number of entries per range
      */
     public List<CurrentResourceVersion> findInRanges(List<GlobalIndexKeyBuilder.Range> ranges, int limit) {
         Map<Version, CurrentResourceVersion> found = new LinkedHashMap<>();
         for (GlobalIndexKeyBuilder.Range range : ranges) {
-            session.list(
-                            SELECT + "JOIN resource_keys k ON k.ord = r.ord AND k.place = r.place"
-                                    + " WHERE k.key >= ? AND k.key < ? LIMIT ?",
-                            CurrentResourceVersion.rows(session),
-                            range.start(),
-                            range.end(),
-                            limit)
+            new CrossCardScanner(session)
+                    .inRange(range, limit)
                     .forEach(resource -> found.put(resource.version(), resource));
         }
         return new ArrayList<>(found.values());
@@ -328,7 +324,7 @@ public record ResourceRepository(SqlSession session) {
      * greater.
      */
     public List<CurrentResourceVersion> changedAfter(String type, long changed, Version version, int limit) {
-        return changed(type, new Object[] {changed, version.ord(), version.place()}, ">", "", limit);
+        return new CrossCardScanner(session).inChangeOrder(type, /* descending= */ false, changed, version, limit);
     }
 
     /**
@@ -336,27 +332,12 @@ public record ResourceRepository(SqlSession session) {
      * that was modified at exactly that time is also included if its version is less than {@code version}.
      */
     public List<CurrentResourceVersion> changedBefore(String type, long changed, Version version, int limit) {
-        return changed(type, new Object[] {changed, version.ord(), version.place()}, "<", " DESC", limit);
-    }
-
-    private List<CurrentResourceVersion> changed(
-            String type, Object[] cursor, String operator, String order, int limit) {
-        String sql = "WHERE r.type = ? AND (r.changed, r.ord, r.place) %s (?, ?, ?)"
-                + " ORDER BY r.changed%s, r.ord%s, r.place%s LIMIT ?";
-        return session.list(
-                SELECT + sql.formatted(operator, order, order, order),
-                CurrentResourceVersion.rows(session),
-                type,
-                cursor[0],
-                cursor[1],
-                cursor[2],
-                limit);
+        return new CrossCardScanner(session).inChangeOrder(type, /* descending= */ true, changed, version, limit);
     }
 
     /** Returns the number of entries of a type. */
     public long count(String type) {
-        return session.one("SELECT count(*) FROM resources WHERE type = ?", row -> row.getLong(1), type)
-                .orElseThrow();
+        return new CrossCardScanner(session).count(type);
     }
 
     /**
@@ -364,25 +345,13 @@ public record ResourceRepository(SqlSession session) {
      * them all. Both ends of the period are inclusive, and are given in epoch milliseconds.
      */
     public boolean hasMoreThan(String type, long from, long until, int threshold) {
-        return session.exists(
-                "SELECT 1 FROM resources WHERE type = ? AND changed BETWEEN ? AND ? ORDER BY changed LIMIT 1 OFFSET ?",
-                type,
-                from,
-                until,
-                threshold);
+        return new CrossCardScanner(session).hasMoreThan(type, from, until, threshold);
     }
 
     /** Returns the number of search index keys in the ranges. The count stops at {@code limit} for each range. */
     public long countKeys(List<GlobalIndexKeyBuilder.Range> ranges, int limit) {
         return ranges.stream()
-                .mapToLong(range -> session.one(
-                                "SELECT count(*) FROM (SELECT 1 FROM resource_keys WHERE key >= ? AND key < ?"
-                                        + " LIMIT ?) counted",
-                                row -> row.getLong(1),
-                                range.start(),
-                                range.end(),
-                                limit)
-                        .orElseThrow())
+                .mapToLong(range -> new CrossCardScanner(session).countKeys(range, limit))
                 .sum();
     }
 

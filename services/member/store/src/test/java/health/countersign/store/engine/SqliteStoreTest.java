@@ -20,6 +20,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.sql.Connection;
+import java.sql.DriverManager;
 import java.sql.Statement;
 import java.time.Duration;
 import java.util.Collections;
@@ -28,11 +29,13 @@ import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.commons.io.file.PathUtils;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.sqlite.ProgressHandler;
 import org.sqlite.SQLiteDataSource;
 
 class SqliteStoreTest extends StoreContract {
@@ -50,6 +53,26 @@ class SqliteStoreTest extends StoreContract {
     @Override
     protected void deleteReadModel() throws Exception {
         PathUtils.cleanDirectory(file().getParent());
+    }
+
+    @Test
+    void siteSearchesSkipTheResourcesOfOtherSites() throws Exception {
+        run(SqliteStoreTest::storeSites);
+        AtomicInteger instructions = new AtomicInteger();
+
+        try (SqlSession session = new SqlSession(DriverManager.getConnection("jdbc:sqlite:" + file()))) {
+            ProgressHandler.setHandler(session.connection(), 1, new ProgressHandler() {
+                @Override
+                protected int progress() {
+                    instructions.incrementAndGet();
+                    return 0;
+                }
+            });
+            assertSearchesOfOneSite(session);
+        }
+
+        // The search by name reads the matching keys of all sites, with a few instructions for each.
+        assertThat(instructions).hasValueBetween(1, 8 * PATIENTS_OF_ALL_SITES);
     }
 
     @Test

@@ -12,7 +12,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** Contract tests of the {@link ObservationSeriesIndex}. They run against every supported database. */
-public abstract class ObservationSeriesContract extends StoredResourceContract {
+public abstract class ObservationSeriesContract extends SiteSearchContract {
     private static final Instant NOON = Instant.parse("2026-03-01T12:00:00Z");
 
     @Test
