@@ -34,7 +34,8 @@ public final class Authenticator {
      */
     private static final Duration MAX_CACHE_AGE = Duration.ofMinutes(10);
 
-    private static final int CACHE_SIZE = 1_000;
+    /** Enough for several users at each of 2,000 sites. */
+    private static final int CACHE_SIZE = 10_000;
 
     /**
      * The suffix of the {@code iss} claim in access tokens that an organization's service signs itself, without an
