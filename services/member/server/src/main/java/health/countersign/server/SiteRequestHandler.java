@@ -20,8 +20,11 @@ import java.util.Map;
  * {@link SiteRoutes}. They never reach the member's routes. Confined to one event loop.
  */
 final class SiteRequestHandler implements Handler<RoutingContext> {
-    /** A router is cheap to build. Evicting one resets the count of its users' lookups. */
-    private static final int MAX_ROUTERS = 256;
+    /**
+     * One router for each megabyte of the heap. Building a router takes about as long as a search, and evicting one
+     * resets the count of its users' lookups.
+     */
+    private static final int MAX_ROUTERS = Math.clamp(Runtime.getRuntime().maxMemory() / 1_000_000, 256, 100_000);
 
     private final Vertx vertx;
     private final SharedApiDependencies member;
