@@ -223,6 +223,10 @@ CardHead:
       description: The organizations that are not parties, but may currently read the card with the patient's consent.
       type: array
       items: {$ref: "#/components/schemas/OrganizationId"}
+    sites:
+      description: The sites of the parties that have the card. Absent if there are none, or if the card is locked.
+      type: array
+      items: {$ref: "#/components/schemas/Site"}
     joined:
       description: The linked cards of the same person, including this card. Read them together as one record.
       type: array
@@ -377,7 +381,7 @@ Entry:
       properties:
         stricter: {type: boolean, description: Whether the restrictions withhold more than the Consent asks for.}
         guardians: {type: array, items: {type: string}, description: The guardians who cannot read the record now.}
-        sites: {type: array, items: {type: string}, description: "The sites that are excluded now, if any."}
+        sites: {type: array, items: {$ref: "#/components/schemas/Site"}, description: "The sites that are excluded now, if any."}
         restrictions:
           type: array
           items:
@@ -497,6 +501,12 @@ PossibleDuplicates:
           site: {type: string, description: "For `record-elsewhere`, the name of that member's site, if it is known."}
           needsConsent: {type: boolean, description: "For `record-elsewhere`, whether `same` needs `consent: true`."}
 
+Site:
+  type: object
+  required: [id, name]
+  properties:
+    id: {$ref: "#/components/schemas/ParticipantId"}
+    name: {type: string}
 ParticipantId:
   description: The id of a member, or that of a site, which starts with its host's id and a slash.
   type: string

@@ -10,11 +10,13 @@ import health.countersign.domain.ChangeId;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Parties;
 import health.countersign.domain.Section;
+import health.countersign.domain.SiteId;
 import health.countersign.member.access.FilteredPager;
 import health.countersign.member.access.ResourceAccessPolicy;
 import health.countersign.member.card.ConsentAccessEvaluator;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.member.link.IdentityWarningFinder;
+import health.countersign.member.profile.SiteDirectory;
 import health.countersign.rules.resource.ResourceSectionTable;
 import health.countersign.store.engine.ReadMeter;
 import health.countersign.store.engine.SqlSession;
@@ -25,6 +27,8 @@ import health.countersign.store.entry.PatientIdOrIdentifierKey;
 import health.countersign.store.entry.PatientIndex;
 import health.countersign.store.ledger.CardTable;
 import health.countersign.store.ledger.MissingContentTable;
+import health.countersign.store.ledger.SiteCardTable;
+import health.countersign.store.ledger.SiteExclusionFinder;
 import health.countersign.store.proposal.ProposalTable;
 import health.countersign.store.proposal.StoredProposal;
 import java.nio.charset.StandardCharsets;
@@ -232,11 +236,33 @@ public record CardJsonRenderer(LocalMember self, ProposalStatusRenderer proposal
                         .filter(reader -> !self.epoch().isParty(parties, reader))
                         .map(OrganizationId::value)
                         .forEach(body.putArray("readers")::add);
+        if (access.lock(card).isEmpty()) {
+            addSites(body, access, card, parties);
+        }
         ArrayNode joined = body.putArray("joined");
         linked.stream()
                 .filter(each -> each.equals(card) || (access.lists(card) && access.lists(each)))
                 .forEach(each -> joined.add(each.value()));
         return body;
+    }
+
+    private void addSites(ObjectNode body, ResourceAccessPolicy access, CardId card, Parties parties) {
+        SqlSession session = access.session();
+        new SiteCardTable(session)
+                .of(card).stream()
+                        .filter(SiteCardTable.Row::active)
+                        .map(SiteCardTable.Row::site)
+                        .filter(site -> self.epoch().isParty(parties, site.host()))
+                        .filter(site -> !new SiteExclusionFinder(session, access.now()).excludes(card, site))
+                        .forEach(site -> addSite(body, session, site));
+    }
+
+    /** Adds a site's id and name to an object's list {@code sites}. */
+    static void addSite(ObjectNode node, SqlSession session, SiteId site) {
+        node.withArrayProperty("sites")
+                .addObject()
+                .put("id", site.value())
+                .put("name", new SiteDirectory(session).nameOf(site));
     }
 
     /** Returns whether the caller may read the Consents that a change wrote, and so may learn whom they name. */

@@ -149,7 +149,7 @@ final class CommittedEntryRenderer {
         });
         Optional.ofNullable(additions.get(entry.name())).ifPresent(node::setAll);
         if (entry.type().equals(PermittingConsent.TYPE)) {
-            addEffect(node, effectOf(entry, access));
+            addEffect(node, effectOf(entry, access), access.session());
             DerivedConsent.sourceOf(FhirJsonCodec.read(entry.body()))
                     .ifPresent(source -> node.put("derivedFrom", source));
         }
@@ -198,21 +198,21 @@ final class CommittedEntryRenderer {
                 access.now());
     }
 
-    private static void addEffect(ObjectNode node, ConsentEffect effect) {
+    private static void addEffect(ObjectNode node, ConsentEffect effect, SqlSession session) {
         node.put("effect", PermittingConsent.effect(effect.enforced()));
         effect.readers()
                 .ifPresent(ids -> ids.stream().map(OrganizationId::value).forEach(node.putArray("readers")::add));
         effect.excluded()
                 .ifPresent(ids -> ids.stream().map(OrganizationId::value).forEach(node.putArray("excluded")::add));
         if (!effect.refusal().isEmpty()) {
-            addRefusal(node.putObject("refusal"), effect.refusal());
+            addRefusal(node.putObject("refusal"), effect.refusal(), session);
         }
     }
 
-    private static void addRefusal(ObjectNode node, ConsentRefusal refusal) {
+    private static void addRefusal(ObjectNode node, ConsentRefusal refusal, SqlSession session) {
         node.put("stricter", refusal.stricter());
         refusal.guardians().forEach(node.putArray("guardians")::add);
-        refusal.sites().forEach(site -> node.withArrayProperty("sites").add(site.value()));
+        refusal.sites().forEach(site -> CardJsonRenderer.addSite(node, session, site));
         ArrayNode restrictions = node.putArray("restrictions");
         for (RestrictingConsent restriction : refusal.restrictions()) {
             ObjectNode item = restrictions.addObject();
