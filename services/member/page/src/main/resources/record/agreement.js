@@ -1,6 +1,6 @@
 // What the members agreed: whose keys count, and who must approve and seal, in one version of the consortium.
 import { counts, fingerprintOf, isDocument } from './amendment.js';
-import { base58, canonical, digest, isAscending, isSigned, sha256Hex, statement } from './hashes.js';
+import { base58, canonical, digest, directoryCard, isAscending, isSigned, sha256Hex, statement } from './hashes.js';
 import { RelationshipRules } from './relationship.js';
 
 const KNOWN_FORMS = [
@@ -133,8 +133,7 @@ export class Agreement {
       return this.#has(author, this.document.sections[section].writers)
         || (this.forms.includes('roles') && this.reads(author, section) && this.#has(author, LIMITED_WRITERS.get(section) ?? []));
     }
-    const owned = sha256Hex(`countersign/directory/${author}`).replace(/(.{4})(.{3})(.{3})(.{12}).*/, '00000000-$1-8$2-8$3-$4');
-    return card === owned && section === 'identity' && this.reads(author, section);
+    return card === directoryCard(author) && section === 'identity' && this.reads(author, section);
   }
 
   /** @param {string} card */

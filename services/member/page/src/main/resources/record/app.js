@@ -9,9 +9,10 @@ import { askReason, Emergency } from './emergency.js';
 import { findPart } from './find.js';
 import { guardianPatientsPart } from './guardian.js';
 import { button, failure, link } from './parts.js';
-import { isGuardian, isPatientOrGuardian, isScopeLimited, isSite } from './permissions.js';
+import { hasSiteScope, isGuardian, isPatientOrGuardian, isScopeLimited, isSite } from './permissions.js';
 import { readRecord } from './record.js';
 import { Problem, Server } from './server.js';
+import { rememberSite, withSiteScopes } from './site-sign-in.js';
 import { language, others, speak, words } from './words.js';
 
 const main = document.getElementById('main');
@@ -51,10 +52,11 @@ class Page {
     Object.assign(this, { access, server, consortium, organization });
     const isDoctor = consortium.reads(organization, 'medical');
     this.isPatient = isPatientOrGuardian(access.claims);
+    this.workplace = consortium.site?.name ?? consortium.name(organization);
     this.isLimited = isScopeLimited(access.claims);
     this.purpose = PURPOSES[this.isPatient ? 'patient' : isDoctor ? 'clinician' : 'desk'];
     this.server.purpose = this.purpose;
-    document.title = `${consortium.name(organization)} · Countersign`;
+    document.title = `${this.workplace} · Countersign`;
     addEventListener('popstate', () => this.navigate());
     document.addEventListener('click', (event) => this.follow(event));
     this.head();
@@ -67,7 +69,7 @@ class Page {
     top.replaceChildren(
       el('a', { class: 'skip', href: '#main' }, words.skip),
       menuButton(),
-      brand([this.consortium.name(this.organization), this.access.claims.hosted_site].filter(Boolean).join(' / ')),
+      brand(this.workplace),
       el('nav', { 'aria-label': words.mainMenu }, isGuardian(this.access.claims) && link(words.guardianPatients, ''), !this.isPatient && link(words.find, ''),
         isStaffWithFullAccess && link(words.workLists, '?worklists'), button(words.print, () => print()),
         mayRequestEmergency && button(words.emergency, () => askReason(this, (reason, card) => this.turn(new Emergency(this.server, reason), card)), { class: 'urgent' })),
@@ -200,7 +202,7 @@ async function begin() {
   document.documentElement.lang = language;
   top.replaceChildren(brand('Countersign'));
   const settings = await new Server({ token: () => null }).ask('/record/settings.json');
-  const access = new Access(settings.signIn, () => expired(access));
+  const access = new Access(withSiteScopes(settings.signIn), () => expired(access));
   try {
     if (!await access.begin()) {
       if (access.signedOut) main.replaceChildren(signedOut(access));
@@ -209,13 +211,23 @@ async function begin() {
       return;
     }
   } catch (refused) {
+    rememberSite({});
     main.replaceChildren(el('p', { class: 'alarm', role: 'alert' }, words.loginFailed(refused.message)), button(words.again, () => access.signIn()));
+    return;
+  }
+  if (rememberSite(access.claims) && access.provider && !hasSiteScope(access.claims)) {
+    await access.signIn();
     return;
   }
   // A user without the necessary role gets no further than this, and must be able to sign out.
   top.replaceChildren(brand('Countersign'), ...account(access));
   const server = new Server(access);
-  new Page(access, server, new Consortium(...await charter((path) => server.ask(path))), settings.organization);
+  const consortium = new Consortium(...await charter((path) => server.ask(path)));
+  if (isSite(access.claims)) {
+    const { readSite } = await import('./site-directory.js');
+    consortium.site = await readSite(server, `${settings.organization}/${access.claims.hosted_site}`);
+  }
+  new Page(access, server, consortium, settings.organization);
 }
 
 addEventListener('hashchange', () => { if (location.hash.includes('token=')) location.reload(); });

@@ -123,9 +123,12 @@ export const endButton = (entry, view, label, question) => mayManageConsents(vie
 export const selectableMembers = (view, accepts) => /** @type {{id: string, name: string}[]} */ (view.consortium.document.organizations)
   .filter(({ id }) => accepts(id)).sort((one, other) => one.name.localeCompare(other.name));
 
+/** @type {(choices: {id: string, name: string}[]) => HTMLElement[]} */
+export const selectOptions = (choices) => choices.map(({ id, name }) => el('option', { value: id }, name));
+
 /** @type {(members: {id: string, name: string}[], onchange: () => void) => HTMLSelectElement} */
 export const memberSelect = (members, onchange) => el('select', { required: true, onchange },
-  el('option', { value: '' }, words.consentChoose), members.map(({ id, name }) => el('option', { value: id }, name)));
+  el('option', { value: '' }, words.consentChoose), selectOptions(members));
 
 /**
  * Returns the sentences that tell the user what a choice will cause, as a list.

@@ -1,11 +1,13 @@
 // Builds and classifies the FHIR Consents with which a patient controls access to a record.
 
+import { SITES } from './attribution.js';
 import { many } from './format/json.js';
 
 /** @typedef {import('./view.js').Entry} Entry */
+/** @typedef {import('./attribution.js').Site} Site */
 /** @typedef {'R' | 'V'} Level restricted or very restricted; V includes R */
 /** @typedef {{excluded: string[], from?: string, until?: string}} Restriction an opt-out if `excluded` is empty */
-/** @typedef {{restrictions: Restriction[], guardians: string[], sites?: string[], stricter: boolean}} Refusal how the service enforces a Consent */
+/** @typedef {{restrictions: Restriction[], guardians: string[], sites?: Site[], stricter: boolean}} Refusal how the service enforces a Consent */
 /** @typedef {{policy: 'OPTIN' | 'OPTOUT', provision: object}} Terms */
 
 export const ORGANIZATIONS = 'https://countersign.health/organizations';
@@ -23,10 +25,10 @@ const CONFIDENTIALITY_SYSTEMS = [CONFIDENTIALITY, 'http://hl7.org/fhir/v3/Confid
 /** HL7's code for emergency treatment. */
 export const EMERGENCY_PURPOSE = 'ETREAT';
 
-/** @type {(system: string, value: string) => object} */
-const recipient = (system, value) => ({
+/** @type {(system: string, value: string, display?: string) => object} */
+const recipient = (system, value, display) => ({
   role: { coding: [{ system: `${HL7}/v3-ParticipationType`, code: 'IRCP' }] },
-  reference: { identifier: { system, value } },
+  reference: { identifier: { system, value }, ...display && { display } },
 });
 
 /** @type {(actor: object, limits: {lastDay?: string, level?: Level}) => Terms} */
@@ -46,8 +48,14 @@ export const organizationPermit = (organization, limits) => permit(recipient(ORG
 /** @type {(subject: string, level: Level) => Terms} */
 export const guardianPermit = (subject, level) => permit(recipient(GUARDIANS, subject), { level });
 
+/** @type {(actor: object) => Terms} */
+const denial = (actor) => ({ policy: 'OPTIN', provision: { type: 'deny', actor: [actor] } });
+
 /** @type {(organization: string) => Terms} */
-export const exclusion = (organization) => ({ policy: 'OPTIN', provision: { type: 'deny', actor: [recipient(ORGANIZATIONS, organization)] } });
+export const exclusion = (organization) => denial(recipient(ORGANIZATIONS, organization));
+
+/** @type {(site: Site) => Terms} */
+export const siteExclusion = ({ id, name }) => denial(recipient(SITES, id, name));
 
 /** @type {Terms} */
 export const OPT_OUT = { policy: 'OPTOUT', provision: { type: 'deny' } };
@@ -70,6 +78,14 @@ const actors = (consent, system) => many(consent.provision?.actor).map((actor) =
 
 /** @type {(consent: any) => string[]} */
 export const namedMembers = (consent) => [...new Set([...actors(consent, ORGANIZATIONS), ...actors(consent, ORGANIZATIONS_ALIAS)])];
+
+/**
+ * Returns the names that a Consent itself gives to sites, or else their ids. A Consent that is in force has the current names.
+ *
+ * @type {(consent: any) => string[]}
+ */
+export const siteNames = (consent) => many(consent.provision?.actor).map((actor) => actor?.reference)
+  .filter((reference) => reference?.identifier?.system === SITES).map(({ display, identifier }) => display ?? identifier.value);
 
 /** @type {(consent: any) => string[]} */
 export const namedGuardians = (consent) => actors(consent, GUARDIANS);

@@ -3,6 +3,7 @@
 import { consentCards, consentPatients, consentWriter, endButton, mayManageConsents, memberSelect, openConsentDialog, selectableMembers } from './consent-dialog.js';
 import {
   consentsOf, excludedMembers, hasEnded, isEmergency, isOptOut, isRestrictedEntryPermit, namedGuardians, namedMembers, organizationPermit, permitsMembers, permittedLevel,
+  siteNames,
 } from './consent-terms.js';
 import { el } from './element.js';
 import { name, source } from './entry.js';
@@ -23,7 +24,8 @@ function heading(entry, { consortium, record }) {
   const members = consortium.names(namedMembers(resource));
   if (entry.effect !== 'enforced' && !hasEnded(entry)) return record.title(entry);
   if (resource.provision?.type === 'deny' && !resource.provision.actor) return words.optOutHeading;
-  if (resource.provision?.type === 'deny' && members) return words.exclusionOf(members);
+  const excluded = [members, ...siteNames(resource)].filter(Boolean).join(', ');
+  if (resource.provision?.type === 'deny' && excluded) return words.exclusionOf(excluded);
   if (permittedLevel(resource)) return words.restrictedPermitFor([members, ...namedGuardians(resource)].filter(Boolean).join(', '));
   return permitsMembers(resource) ? words.consentFor(members) : record.title(entry);
 }

@@ -4,6 +4,9 @@
 export const charter = (ask) => Promise.all([ask('/v1/consortium'), ask('/v1/consortium/amendments').then(({ amendments }) => amendments)]);
 
 export class Consortium {
+  /** @type {import('./attribution.js').Site | undefined} the site for which the user works */
+  site;
+
   constructor(file, amendments) {
     const documents = [file, ...amendments].map((each) => each.document);
     this.document = documents.at(-1);

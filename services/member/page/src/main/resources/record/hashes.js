@@ -118,3 +118,10 @@ export const requireEd25519 = async () => {
 
 /** Returns the id that every organization's FHIR API accepts for an entry. */
 export const globalId = ({ card, type, id }) => sha256Hex(`${card} ${type}/${id} 0`).slice(0, 32);
+
+/**
+ * Returns the id of the card that holds a member's provider directory.
+ *
+ * @type {(member: string) => string}
+ */
+export const directoryCard = (member) => sha256Hex(`countersign/directory/${member}`).replace(/(.{4})(.{3})(.{3})(.{12}).*/, '00000000-$1-8$2-8$3-$4');

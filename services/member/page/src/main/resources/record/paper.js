@@ -1,5 +1,6 @@
 // The copy on paper: whose and when, and a code that leads back to the record, where the reader's own browser checks it.
 
+import { workplaceName } from './attribution.js';
 import { el } from './element.js';
 import { words } from './words.js';
 
@@ -19,5 +20,5 @@ export function paperPart(view) {
   const place = el('div', { class: 'code' }, el('small', {}, words.scan), el('small', {}, to),
     view.record.cards.map((each) => el('small', { class: 'card-id' }, words.cardId(each.card))));
   (globalThis.requestIdleCallback ?? setTimeout)(async () => place.prepend(await code(to)));
-  return el('footer', {}, el('p', { class: 'quiet' }, words.printed(view.consortium.name(view.record.organization))), place);
+  return el('footer', {}, el('p', { class: 'quiet' }, words.printed(workplaceName(view))), place);
 }

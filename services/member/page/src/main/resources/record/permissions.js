@@ -15,6 +15,13 @@ const VERSION_1_PERMISSIONS = { read: 'rs', write: 'cud', '*': 'cruds' };
 export const isSite = (claims) => Boolean(claims.hosted_site);
 
 /**
+ * Returns whether the token has a scope that a site's staff can use.
+ *
+ * @type {(claims: Claims) => boolean}
+ */
+export const hasSiteScope = ({ scope, scp, roles }) => [scope, scp, roles].some((each) => /(^| )site:/.test(many(each).join(' ')));
+
+/**
  * Within its site, a site's token has the rights of a member's staff.
  *
  * @type {(claims: Claims) => string[]}

@@ -1,5 +1,6 @@
 // The notices that say why a record is paused or locked, and that entries are withheld from the user.
 
+import { workplaceName } from './attribution.js';
 import { consentsOf, excludedMembers, isOptOut } from './consent-terms.js';
 import { el } from './element.js';
 import { button } from './parts.js';
@@ -46,8 +47,8 @@ function pauseNotice(view) {
 
 /** @param {View} view */
 export function privacyNotices(view) {
-  const { consortium, record } = view;
-  const host = consortium.name(record.organization);
+  const { record } = view;
+  const host = workplaceName(view);
   return [
     LOCK_FLAGS.filter((code) => hasFlag(record, code)).map((code) => el('p', { class: 'alarm warning', role: 'alert' }, words.locks[code](host))),
     hasFlag(record, 'sharing-paused') && pauseNotice(view),

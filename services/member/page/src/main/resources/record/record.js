@@ -140,6 +140,8 @@ export class Record extends EventTarget {
     this.cards = cards;
     this.organization = cards[0].organization;
     this.parties = [...new Set(cards.flatMap((each) => each.parties))];
+    /** @type {import('./attribution.js').Site[]} the sites that have one of the cards */
+    this.sites = [...new Map(cards.flatMap((each) => each.sites ?? []).map((site) => [site.id, site])).values()];
     /** Who reads it by consent now. */
     this.readers = [...new Set(cards.flatMap((each) => each.readers ?? []))];
     const unread = (cards[0].joined ?? []).filter((card) => !cards.some((each) => each.card === card));

@@ -1,5 +1,6 @@
 // The patient banner: who this is, what nobody may overlook, and whether the record can be trusted.
 
+import { authorName, partyNames } from '../attribution.js';
 import { entryActions } from '../editing/actions.js';
 import { el } from '../element.js';
 import { emergencyNotices } from '../emergency-history.js';
@@ -45,7 +46,7 @@ function demographics({ record, consortium }, patient) {
 
 /** @type {(view: View, entry: Entry) => HTMLElement} */
 function contactDetails(view, entry) {
-  const { record, consortium } = view;
+  const { record } = view;
   const { resource: patient } = entry;
   const { now } = record;
   /** @type {(elements: Json[], format: (element: Json) => string) => string[]} */
@@ -65,7 +66,7 @@ function contactDetails(view, entry) {
   return el('details', { class: 'contact' }, el('summary', {}, words.contact),
     el('dl', {}, rows.filter(([, texts]) => texts.some(Boolean)).map(([label, texts]) => el('div', {}, el('dt', {}, label), el('dd', {}, distinct(texts).join('; '))))),
     el('p', { class: 'buttons' }, correctionButtons(view),
-      record.of('Patient').map((/** @type {Entry} */ each) => name(each, view, labels.allDetails(consortium.name(each.author))))));
+      record.of('Patient').map((/** @type {Entry} */ each) => name(each, view, labels.allDetails(authorName(each.author, each.resource, view))))));
 }
 
 /** @type {(view: View, patient: Json) => HTMLElement} */
@@ -75,7 +76,7 @@ function reachability({ record, consortium }, patient) {
   return quiet(join(' · ', [
     phone && `${words.phone}: ${phone}`,
     contact && `${labels.contactPerson}: ${contact}`,
-    words.shares(consortium.names(record.parties)),
+    words.shares(partyNames({ record, consortium })),
     record.readers.length > 0 && words.readByConsent(consortium.names(record.readers)),
   ]));
 }

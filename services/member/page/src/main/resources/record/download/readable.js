@@ -1,5 +1,6 @@
 // Builds the summary that a patient can read: one HTML file without scripts, which opens in any browser.
 
+import { partyNames, workplaceName } from '../attribution.js';
 import { ALERT_TYPES, alertEntries, alertGroups, currentAllergies, DEVICE_TYPES, differingValues } from '../chart/alerts.js';
 import { GAP_FLAG } from '../chart/import-gaps.js';
 import { describeGaps } from '../chart/notices.js';
@@ -146,7 +147,7 @@ function notices(view, restricted) {
  * @param {RecordWarnings} warnings
  */
 function readableSummary(view, restricted, warnings) {
-  const { record, consortium } = view;
+  const { record } = view;
   const patient = record.subject;
   const name = patientName(patient) || shared.nameless;
   const date = new Date(record.now).toLocaleString(language, { dateStyle: 'long', timeStyle: 'short' });
@@ -154,9 +155,9 @@ function readableSummary(view, restricted, warnings) {
   return htmlFile(language, `${words.title}: ${name}`,
     tag('header', tag('p.quiet', words.title), tag('h1', name),
       tag('p', join(' · ', [patient.birthDate && shared.born(formatDate(patient.birthDate)), lookup(shared.gender, patient.gender), formatDeath(patient)])),
-      tag('p.quiet', words.created(date, consortium.name(record.organization)))),
+      tag('p.quiet', words.created(date, workplaceName(view)))),
     tag('main', notices(view, restricted), SECTIONS.map((each) => section(each, view, isPartial, warnings))),
-    tag('footer', tag('p', words.scope(consortium.names(record.parties))), tag('p', words.advice), tag('p', shared.cardId(record.cards.map((/** @type {{card: string}} */ each) => each.card).join(', ')))));
+    tag('footer', tag('p', words.scope(partyNames(view))), tag('p', words.advice), tag('p', shared.cardId(record.cards.map((/** @type {{card: string}} */ each) => each.card).join(', ')))));
 }
 
 /**

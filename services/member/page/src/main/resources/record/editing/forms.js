@@ -1,5 +1,6 @@
 // Opens the form for a clinical task: checks its values, shows the clinical warnings, and submits its resources.
 
+import { workplaceName } from '../attribution.js';
 import { changeDialog, signedResources } from '../change.js';
 import { WarningReview } from '../clinical-warnings/review.js';
 import { withLevelOf } from '../consent-terms.js';
@@ -36,7 +37,7 @@ import { submissionOf } from './writes.js';
  */
 function currentUser({ claims, consortium, record }) {
   const { name, preferred_username: userName, sub } = /** @type {Record<string, unknown>} */ (claims);
-  return { display: [name ?? userName ?? sub, consortium.name(record.organization)].filter(Boolean).join(', ') };
+  return { display: [name ?? userName ?? sub, workplaceName({ consortium, record })].filter(Boolean).join(', ') };
 }
 
 /**

@@ -1,5 +1,6 @@
 // The buttons that register a patient and correct a patient's details.
 
+import { authorName } from '../attribution.js';
 import { button } from '../parts.js';
 import { mayCorrect } from '../permissions.js';
 import { openCorrection } from './correct.js';
@@ -25,5 +26,5 @@ export const registerButton = (desk) => mayCorrect(desk.claims) && desk.consorti
  * @type {(view: View) => HTMLElement[]}
  */
 export const correctionButtons = (view) => correctablePatients(view).map((entry) => button(
-  view.record.of('Patient').length > 1 ? words.correctOf(view.record.title(entry), view.consortium.name(entry.author)) : words.correct,
+  view.record.of('Patient').length > 1 ? words.correctOf(view.record.title(entry), authorName(entry.author, entry.resource, view)) : words.correct,
   () => openCorrection(entry, view)));

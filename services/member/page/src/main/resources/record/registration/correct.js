@@ -1,5 +1,6 @@
 // The form that corrects a patient's demographics.
 
+import { authorName } from '../attribution.js';
 import { sourceName } from '../attribution.js';
 import { changeDialog, follow, newVersion } from '../change.js';
 import { el } from '../element.js';
@@ -32,7 +33,7 @@ const correction = (view, entry, values) => newVersion(view, entry, values.nameE
  */
 async function correctLinked(view, entry, values, place) {
   for (const other of linkedCorrections(view.record, entry, values)) {
-    const author = view.consortium.name(other.entry.author);
+    const author = authorName(other.entry.author, other.entry.resource, view);
     const status = place.appendChild(el('p', { role: 'status' }, shared.saving));
     const progress = el('div', {});
     const outcome = correctablePatients(view).includes(other.entry)

@@ -71,8 +71,9 @@ async function joinRecord(server, patient, identifiers) {
 /** @param {Desk} desk */
 function sharingNotice(desk) {
   const { consortium, organization } = desk;
-  return el('div', { class: 'form-patient' }, el('p', {}, el('strong', {}, words.sharedWith(consortium.names(defaultParties(desk))))),
-    quiet(words.sharingHint, ' ', words.checkScope(consortium.name(organization))));
+  const names = [consortium.site?.name, consortium.names(defaultParties(desk))].filter(Boolean).join(', ');
+  return el('div', { class: 'form-patient' }, el('p', {}, el('strong', {}, words.sharedWith(names))),
+    quiet(words.sharingHint, ' ', words.checkScope(consortium.site?.name ?? consortium.name(organization))));
 }
 
 /** @param {Desk} desk */

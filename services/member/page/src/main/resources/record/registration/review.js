@@ -1,5 +1,6 @@
 // The step of the demographics form that shows possible duplicates before anything is saved.
 
+import { authorName } from '../attribution.js';
 import { describeGaps } from '../chart/notices.js';
 import { compare } from '../duplicates.js';
 import { el } from '../element.js';
@@ -47,7 +48,7 @@ export const cardOf = async (server, patient) => (await server.ask(`/v1/proposal
 /** @type {(desk: Desk, candidate: Candidate, draft: Json) => HTMLElement} */
 function candidateItem({ server, consortium }, { patient, reason, taken }, draft) {
   const author = el('small', {});
-  server.ask(`/v1/proposals/${patient.meta.versionId}`).then((report) => { author.textContent = shared.recordedBy(consortium.name(report.author)); }, () => author.remove());
+  server.ask(`/v1/proposals/${patient.meta.versionId}`).then((report) => { author.textContent = shared.recordedBy(authorName(report.author, patient, { consortium })); }, () => author.remove());
   const rows = compare([draft, patient]).map(({ label, values, differs }) => el('tr', {}, el('th', { scope: 'row' }, label, differs && el('small', {}, shared.differs)),
     values.map((value) => el('td', {}, differs ? el('strong', {}, value) : value || '–'))));
   return el('li', { class: 'candidate' }, el('h4', {}, describe(patient), ' ', el('span', { class: 'label' }, words.reasons[reason])), author,
