@@ -15,6 +15,8 @@ steps:
         birthDate: "1971-06-14"
         telecom: [{system: phone, value: 555-0158, use: mobile}]
         address: [{line: [12 Larch Lane], city: Millbrook, state: OR, postalCode: "97203"}]
+        # Under a sharing term, this makes the patient's plan a party from the start.
+        managingOrganization: {identifier: {system: "https://countersign.health/organizations", value: insurer}, display: Insurer}
       - resourceType: Condition
         id: <radiculopathy>
         subject: &patient {reference: Patient/<patient>}

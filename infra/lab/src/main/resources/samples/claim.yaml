@@ -14,6 +14,8 @@ steps:
         birthDate: "1985-11-23"
         telecom: [{system: phone, value: 555-0171, use: mobile}]
         address: [{line: [77 Juniper Court], city: Millbrook, state: OR, postalCode: "97203"}]
+        # Under a sharing term, this makes the patient's plan a party from the start.
+        managingOrganization: {identifier: {system: "https://countersign.health/organizations", value: insurer}, display: Insurer}
       - &visit
         resourceType: Encounter
         id: <office-visit>

@@ -12,6 +12,8 @@ steps:
         birthDate: "1972-08-19"
         telecom: [{system: phone, value: 555-0152, use: mobile}]
         address: [{line: [64 Linden Avenue], city: Fairhaven, state: OR, postalCode: "97001"}]
+        # Under a sharing term, this makes the patient's plan a party from the start.
+        managingOrganization: {identifier: {system: "https://countersign.health/organizations", value: insurer}, display: Insurer}
       - &visit
         resourceType: Encounter
         id: <emergency-visit>

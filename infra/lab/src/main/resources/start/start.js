@@ -76,6 +76,15 @@ function showLinks(links) {
   byId('content').hidden = false;
 }
 
+/** @param {HeadersInit} headers */
+async function showSites(headers) {
+  /** @type {{name: string, id: string, link: string}[] | null} */
+  const sites = await fetch('sites.json', { headers }).then((found) => (found.ok ? found.json() : null)).catch(() => null);
+  byId('sites').replaceChildren(...(sites ?? []).map(({ id, ...fields }) => fromTemplate('organization', { ...fields, role: id })));
+  byId('no-sites').hidden = sites !== null;
+  byId('site-section').hidden = sites?.length === 0;
+}
+
 addEventListener('hashchange', () => location.reload());
 
 const headers = { authorization: `Bearer ${location.hash.slice(1)}` };
@@ -83,6 +92,7 @@ const response = await fetch('links.json', { headers }).catch(() => null);
 if (response?.ok) {
   enableDemonstrations(headers);
   showLinks(await response.json());
+  await showSites(headers);
 } else {
   byId('problem').textContent = "To see the links, open the complete address that 'countersign up' printed.";
   byId('problem').hidden = false;

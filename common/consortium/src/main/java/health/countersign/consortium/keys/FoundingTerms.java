@@ -269,6 +269,12 @@ public record FoundingTerms(
         return new FoundingTerms(id, founders, sections, sealPolicy, count, ledger, partners, profiles, sharing);
     }
 
+    /** Returns a copy with different partner lists. */
+    public FoundingTerms withPartners(Map<OrganizationId, List<OrganizationId>> lists) {
+        return new FoundingTerms(
+                id, founders, sections, sealPolicy, lanes, ledger, Optional.of(lists), profiles, sharing);
+    }
+
     /** Returns a copy with different profiles. */
     public FoundingTerms withProfiles(Map<OrganizationId, MemberProfile> first) {
         return new FoundingTerms(id, founders, sections, sealPolicy, lanes, ledger, partners, first, sharing);

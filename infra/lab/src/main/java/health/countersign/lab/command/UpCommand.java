@@ -20,6 +20,7 @@ import health.countersign.lab.local.LocalGatewayRunner;
 import health.countersign.lab.local.LocalPorts;
 import health.countersign.lab.local.LocalPostgresServer;
 import health.countersign.lab.samples.SampleLoader;
+import health.countersign.lab.samples.SampleNetwork;
 import health.countersign.lab.samples.SampleProgressFile;
 import health.countersign.lab.start.BrowserLauncher;
 import health.countersign.lab.start.StartPageServer;
@@ -51,7 +52,7 @@ import picocli.CommandLine.ParentCommand;
         footer = {
             "  countersign up",
             "  countersign up --samples             add patients and open the start page",
-            "  countersign up --network             the same with competitors",
+            "  countersign up --network             the same with competitors and sites",
             "  countersign up --dir data --port 18080",
             "  countersign up --consortium agreement.json --free-ports",
             "  countersign up --copies 2            survive the loss of any one process",
@@ -152,8 +153,8 @@ public final class UpCommand extends ConsoleCommand {
 
     @Option(
             names = "--network",
-            description =
-                    "On the first start, add a competing insurer and a competing billing office. Implies --samples.")
+            description = "On the first start, add a competing insurer, a competing billing office and a host with"
+                    + " two sites, and let records follow the patient. Implies --samples.")
     private boolean network;
 
     @Option(names = "--no-browser", description = "With --samples, do not open a browser.")
@@ -185,7 +186,7 @@ public final class UpCommand extends ConsoleCommand {
 
     private FoundingTerms founders() throws IOException {
         if (agreement == null) {
-            return network ? FoundingTerms.networkExample() : FoundingTerms.localExample();
+            return network ? SampleNetwork.terms() : FoundingTerms.localExample();
         }
         if (network) {
             throw CommandFailure.usage("--network cannot be used with --consortium");
@@ -286,7 +287,11 @@ public final class UpCommand extends ConsoleCommand {
     private void loadSamples(
             Console console, ConsortiumDirectoryLayout files, ProgramAddresses addresses, LocalGatewayRunner gateways) {
         if (hasSamples()) {
-            new SampleLoader(console, addresses.services(), gateways.apis()).load(files);
+            SampleLoader loader = new SampleLoader(console, addresses.services(), gateways.apis());
+            if (network) {
+                loader.addSites(files);
+            }
+            loader.load(files);
         }
     }
 

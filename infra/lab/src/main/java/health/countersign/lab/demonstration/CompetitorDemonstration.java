@@ -40,16 +40,12 @@ record CompetitorDemonstration(DemonstrationContext context) implements Demonstr
                     context.nameOf(member) + (status == 200 ? " reads the claim" : " cannot read the claim"),
                     "Its service responds with HTTP status " + status + "."));
         }
-        int status = voidAsRival(name, claim);
-        steps.accept(new DemonstrationStep(
-                "void",
-                status == 200 ? State.PASSED : State.FAILED,
-                context.nameOf(RIVAL_OFFICE) + " is given a copy of the claim, and tries to void it",
-                "Its service responds with HTTP status " + status + "."));
-        return isExpected && status == 403
+        isExpected &= isVoidRefused(OTHER_HOSPITAL, claim, steps);
+        isExpected &= isVoidRefused(RIVAL_OFFICE, claim, steps);
+        return isExpected
                 ? DemonstrationResult.success(
                         "Competitors can neither read nor change the claim",
-                        "All six organizations share this patient's record, but the claim is encrypted for its"
+                        "Even a hospital that shares the record gets no key, because the claim is encrypted for its"
                                 + " provider, its office and its payer. A change needs the signatures of the provider"
                                 + " and the payer.")
                 : DemonstrationResult.unexpected("Only the provider, its office and the payer should have access.");
@@ -66,7 +62,24 @@ record CompetitorDemonstration(DemonstrationContext context) implements Demonstr
         return found.getJsonObject(0).getJsonObject("resource");
     }
 
-    private int voidAsRival(String name, JsonObject claim) throws TimeoutException {
+    /** A competitor that shares the record gets 403. One that does not cannot even name the patient, and gets 422. */
+    private boolean isVoidRefused(OrganizationId competitor, JsonObject claim, Consumer<DemonstrationStep> steps)
+            throws TimeoutException {
+        String patient = claim.getJsonObject("patient").getString("reference");
+        boolean knowsPatient = context.await(context.members().of(competitor).get("/fhir/" + patient))
+                .isSuccess();
+        int status = voidAs(competitor, claim);
+        steps.accept(new DemonstrationStep(
+                "void-" + competitor,
+                status == 200 ? State.PASSED : State.FAILED,
+                context.nameOf(competitor) + " is given a copy of the claim, and tries to void it",
+                "It %s the patient's record. Its service responds with HTTP status %d."
+                        .formatted(knowsPatient ? "shares" : "does not have", status)));
+        return status == (knowsPatient ? 403 : 422);
+    }
+
+    private int voidAs(OrganizationId competitor, JsonObject claim) throws TimeoutException {
+        String name = "Claim/" + claim.getString("id");
         JsonObject voided = claim.copy().put("status", "cancelled");
         voided.remove("meta");
         JsonObject transaction = JsonObject.of("resourceType", "Bundle", "type", "transaction")
@@ -74,7 +87,7 @@ record CompetitorDemonstration(DemonstrationContext context) implements Demonstr
                         "entry",
                         JsonArray.of(JsonObject.of(
                                 "resource", voided, "request", JsonObject.of("method", "PUT", "url", name))));
-        return context.await(context.members().of(RIVAL_OFFICE).post("/fhir", transaction.toBuffer(), Optional.empty()))
+        return context.await(context.members().of(competitor).post("/fhir", transaction.toBuffer(), Optional.empty()))
                 .status();
     }
 }

@@ -1,7 +1,6 @@
 package health.countersign.lab.demonstration;
 
 import health.countersign.client.Proposal;
-import health.countersign.domain.Organization;
 import health.countersign.domain.OrganizationId;
 import health.countersign.lab.demonstration.DemonstrationStep.State;
 import io.vertx.core.json.JsonObject;
@@ -11,7 +10,7 @@ import java.util.Set;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 
-/** Reports each organization's countersignature or refusal of one change when it reaches the author's service. */
+/** Reports each party's countersignature or refusal of one change when it reaches the author's service. */
 final class SignatureWatcher {
     private static final long POLL_MILLIS = 20;
 
@@ -27,12 +26,15 @@ final class SignatureWatcher {
         this.context = context;
         this.author = author;
         this.steps = steps;
-        context.organizations().stream().map(Organization::id).forEach(awaited::add);
-        awaited.remove(author);
     }
 
     /** Blocks until the change is decided or the timeout has expired, and returns the change's status. */
     Proposal watch(String change) throws TimeoutException {
+        context.call(author, client -> client.proposal(change))
+                .json()
+                .getJsonArray("parties")
+                .forEach(party -> awaited.add(new OrganizationId((String) party)));
+        awaited.remove(author);
         awaited.forEach(each -> report(each, State.WAITING, "Waiting for %s", ""));
         long startNanos = System.nanoTime();
         Duration limit = DemonstrationContext.TIMEOUT;

@@ -14,6 +14,7 @@ import health.countersign.app.consortium.RandomSecretFile;
 import health.countersign.consortium.keys.LocalConsortiumCreator;
 import health.countersign.domain.Consortium;
 import health.countersign.domain.OrganizationId;
+import health.countersign.domain.SiteId;
 import health.countersign.embedded.broker.BrokerSettings;
 import health.countersign.embedded.broker.EmbeddedBroker;
 import health.countersign.embedded.ledger.EmbeddedLedgerNode;
@@ -184,6 +185,11 @@ public final class LocalConsortium implements AutoCloseable {
     /** Returns a link that signs in the browser as a patient, and redirects to a view of the patient's own record. */
     public URI patientPage(OrganizationId organization, String patient, String query) {
         return identityProvider.patientLink(organization, patient, query);
+    }
+
+    /** Returns a link that signs in the browser as a site's staff, and redirects to the record page. */
+    public URI sitePage(SiteId site) {
+        return identityProvider.siteLink(site);
     }
 
     /** Returns a link that signs in the browser and redirects to the dashboard. */

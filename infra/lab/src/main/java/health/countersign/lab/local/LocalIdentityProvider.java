@@ -2,6 +2,7 @@ package health.countersign.lab.local;
 
 import health.countersign.app.consortium.LocalKeyTokenIssuer;
 import health.countersign.domain.OrganizationId;
+import health.countersign.domain.SiteId;
 import health.countersign.lab.signin.SignInRoutes;
 import health.countersign.lab.signin.SmartClients;
 import health.countersign.platform.http.HttpServerFactory;
@@ -92,6 +93,11 @@ public final class LocalIdentityProvider {
             throw new IllegalArgumentException("a patient's link needs the ID of a Patient resource");
         }
         return routes.link(organization, Map.of("patient", patient, "query", query));
+    }
+
+    /** Returns a link that signs in the browser as a site's staff and redirects to its host's record page. */
+    public URI siteLink(SiteId site) {
+        return routes.link(site.host(), Map.of("site", site.name()));
     }
 
     /**

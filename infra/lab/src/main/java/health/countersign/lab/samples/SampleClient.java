@@ -5,10 +5,13 @@ import health.countersign.app.consortium.LocalTokenScopes;
 import health.countersign.client.Response;
 import health.countersign.client.RestClient;
 import health.countersign.client.Retry;
+import health.countersign.domain.CardId;
 import health.countersign.domain.OrganizationId;
 import health.countersign.lab.client.AccessTokenCache;
 import health.countersign.lab.client.MemberClients;
 import health.countersign.platform.operations.WallClock;
+import health.countersign.rules.resource.Site;
+import health.countersign.store.entry.FhirIdAndSearchIndex;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -61,6 +64,20 @@ final class SampleClient implements AutoCloseable {
                 .map(location -> location.substring(location.lastIndexOf('/') + 1))
                 .distinct()
                 .toList();
+    }
+
+    /** Lists a site in its host's directory. A listed site is left alone, because a user may have changed it. */
+    void addSite(Site site) throws IOException {
+        OrganizationId host = site.id().host();
+        if (findFirst(
+                        host,
+                        "Organization?_id="
+                                + FhirIdAndSearchIndex.globalId(
+                                        CardId.directoryOf(host), Site.TYPE, Site.entryId(site.id())))
+                .isEmpty()) {
+            write(new SampleTemplate.Step(
+                    host, List.of(new JsonObject(site.entry().toString())), List.of()));
+        }
     }
 
     /** Submits a request for prior authorization without waiting for a decision, and returns its location. */

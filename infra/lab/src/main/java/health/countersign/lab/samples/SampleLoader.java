@@ -4,6 +4,7 @@ import health.countersign.app.console.Console;
 import health.countersign.app.consortium.ConsortiumDirectoryLayout;
 import health.countersign.app.consortium.LocalKeyTokenIssuer;
 import health.countersign.domain.OrganizationId;
+import health.countersign.rules.resource.Site;
 import java.io.IOException;
 import java.net.URI;
 import java.util.List;
@@ -29,6 +30,22 @@ public final class SampleLoader {
         this.console = console;
         this.services = services;
         this.gateways = gateways;
+    }
+
+    /** Lists the missing sites of the {@link SampleNetwork}, or reports why it cannot. */
+    public void addSites(ConsortiumDirectoryLayout files) {
+        if (!services.containsKey(SampleNetwork.HOST)) {
+            console.note("this consortium keeps its members and terms; for the sample sites, use a new --dir");
+            return;
+        }
+        console.status("adding the sample sites");
+        try (SampleClient client = new SampleClient(LocalKeyTokenIssuer.of(files), services)) {
+            for (Site site : SampleNetwork.SITES) {
+                client.addSite(site);
+            }
+        } catch (IOException failed) {
+            console.note("could not add the sample sites: " + failed.getMessage());
+        }
     }
 
     /** Writes the missing samples. If one cannot be written, reports the cause and continues with the next. */

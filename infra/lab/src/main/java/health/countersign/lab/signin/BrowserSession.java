@@ -1,6 +1,7 @@
 package health.countersign.lab.signin;
 
 import health.countersign.domain.OrganizationId;
+import health.countersign.domain.SiteId;
 import health.countersign.lab.signin.Grant.PageGrant;
 import health.countersign.platform.http.Problems;
 import io.vertx.core.http.Cookie;
@@ -20,6 +21,7 @@ import java.util.regex.Pattern;
 final class BrowserSession {
     private static final String ORGANIZATION_SUFFIX = "-as";
     private static final String PATIENT_SUFFIX = "-patient";
+    private static final String SITE_SUFFIX = "-site";
     private static final Duration LIFETIME = Duration.ofDays(365);
     private static final Pattern FHIR_ID = Pattern.compile("[A-Za-z0-9.-]{1,64}");
 
@@ -54,10 +56,17 @@ final class BrowserSession {
         if (!patient.stream().allMatch(FHIR_ID.asMatchPredicate())) {
             throw Problems.malformed("'patient' must be the ID of a Patient resource.");
         }
+        Optional<String> site = parameters.optional("site");
+        if (site.isPresent()
+                && (patient.isPresent()
+                        || SiteId.parse(organization + "/" + site.get()).isEmpty())) {
+            throw Problems.malformed("'site' must be the ID of a site, and cannot be used with 'patient'.");
+        }
         context.response()
                 .addCookie(cookie("", secret.derive("browser")))
                 .addCookie(cookie(ORGANIZATION_SUFFIX, organization.value()))
-                .addCookie(cookie(PATIENT_SUFFIX, patient.orElse("")));
+                .addCookie(cookie(PATIENT_SUFFIX, patient.orElse("")))
+                .addCookie(cookie(SITE_SUFFIX, site.orElse("")));
         // The fragment makes the record page discard the token of the tab's previous user.
         String recordPage = "%s/record/%s#sign-in"
                 .formatted(
@@ -80,10 +89,15 @@ final class BrowserSession {
     Optional<PageGrant> grantFor(RoutingContext context, String page) {
         Optional<OrganizationId> entered = read(context, ORGANIZATION_SUFFIX).flatMap(addresses::organizationNamed);
         if (addresses.isDashboard(page)) {
-            return entered.map(organization -> new PageGrant(organization, Optional.empty()));
+            return entered.map(organization -> new PageGrant(organization, Optional.empty(), Optional.empty()));
         }
         Optional<String> patient = read(context, PATIENT_SUFFIX).filter(FHIR_ID.asMatchPredicate());
-        return addresses.organizationAt(page, "/record/").map(organization -> new PageGrant(organization, patient));
+        Optional<SiteId> site =
+                entered.flatMap(host -> read(context, SITE_SUFFIX).flatMap(name -> SiteId.parse(host + "/" + name)));
+        return addresses
+                .organizationAt(page, "/record/")
+                .map(organization -> new PageGrant(
+                        organization, patient, site.filter(id -> id.host().equals(organization))));
     }
 
     /** Ends the session (OpenID Connect RP-Initiated Logout 1.0). */

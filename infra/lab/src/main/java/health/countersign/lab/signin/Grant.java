@@ -1,6 +1,7 @@
 package health.countersign.lab.signin;
 
 import health.countersign.domain.OrganizationId;
+import health.countersign.domain.SiteId;
 import java.util.List;
 import java.util.Optional;
 
@@ -10,8 +11,9 @@ sealed interface Grant {
      * Access for the record page or the dashboard.
      *
      * @param patient the ID of the Patient as whom the user is signed in; empty for staff
+     * @param site the organization's site for which the user works, if any
      */
-    record PageGrant(OrganizationId organization, Optional<String> patient) implements Grant {}
+    record PageGrant(OrganizationId organization, Optional<String> patient, Optional<SiteId> site) implements Grant {}
 
     /**
      * Access for a SMART app.

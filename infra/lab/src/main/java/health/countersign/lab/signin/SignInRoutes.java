@@ -77,7 +77,7 @@ public final class SignInRoutes {
      * Returns a link that starts a session in the browser.
      *
      * @param parameters the optional parameters {@code page} (only {@code dashboard}), {@code patient} (the ID of the
-     *     Patient to sign in as) and {@code query} (the query of the record page)
+     *     Patient to sign in as), {@code site} (the site to work for) and {@code query} (the query of the record page)
      */
     public URI link(OrganizationId organization, Map<String, String> parameters) {
         return session.link(organization, parameters);

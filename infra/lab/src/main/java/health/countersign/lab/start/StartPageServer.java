@@ -38,12 +38,14 @@ public final class StartPageServer implements AutoCloseable {
     private final Vertx vertx = Vertx.vertx();
     private final String key;
     private final Optional<DemonstrationRunner> demonstrations;
+    private final SiteLinkFinder sites;
     private int port;
 
     private StartPageServer(Secret signInKey, LocalConsortium local, Optional<DemonstrationPatient> patient) {
         this.key =
                 Digest.of((signInKey.reveal() + " start page").getBytes(UTF_8)).hex();
         this.demonstrations = patient.map(each -> new DemonstrationRunner(vertx, local, each));
+        this.sites = new SiteLinkFinder(vertx, local);
     }
 
     /**
@@ -64,15 +66,16 @@ public final class StartPageServer implements AutoCloseable {
                 server.demonstrations
                         .filter(runner -> runner.has(DemonstrationRunner.COMPETITOR))
                         .isPresent());
-        server.listen(links);
+        server.listen(links, main);
         return server;
     }
 
-    private void listen(JsonObject links) {
+    private void listen(JsonObject links, OrganizationId main) {
         HttpSettings settings = Settings.of(HttpSettings.class, Map.of("port", 0));
         WebPage page = WebPage.read("/start/");
         Router router = HttpServerFactory.router(vertx, settings);
         router.get("/links.json").handler(context -> sendLinks(context, links));
+        router.get("/sites.json").handler(context -> sendSites(context, main));
         router.post("/demonstrations/:name").handler(this::demonstrate);
         router.get("/").handler(context -> page.send(context, ""));
         router.get("/:name").handler(context -> page.send(context, context.pathParam("name")));
@@ -83,6 +86,14 @@ public final class StartPageServer implements AutoCloseable {
         requireKey(context);
         context.response().putHeader("cache-control", "no-store");
         ApiResponse.json(200, links.toBuffer()).send(context);
+    }
+
+    private void sendSites(RoutingContext context, OrganizationId main) {
+        requireKey(context);
+        context.response().putHeader("cache-control", "no-store");
+        sites.find(main)
+                .onSuccess(found -> ApiResponse.json(200, found.toBuffer()).send(context))
+                .onFailure(context::fail);
     }
 
     /** Runs a demonstration, and streams one line of JSON for each step and a last line for the result. */
@@ -114,6 +125,7 @@ public final class StartPageServer implements AutoCloseable {
     @Override
     public void close() {
         demonstrations.ifPresent(DemonstrationRunner::close);
+        sites.close();
         vertx.close().await();
     }
 }

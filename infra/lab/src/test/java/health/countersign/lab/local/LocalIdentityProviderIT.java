@@ -15,6 +15,7 @@ import health.countersign.app.consortium.LocalKeyTokenIssuer;
 import health.countersign.app.consortium.RandomSecretFile;
 import health.countersign.consortium.keys.FoundingTerms;
 import health.countersign.domain.OrganizationId;
+import health.countersign.domain.SiteId;
 import health.countersign.lab.ConsortiumFixtures;
 import health.countersign.page.RecordPage;
 import health.countersign.platform.auth.SmartConfiguration;
@@ -154,6 +155,22 @@ class LocalIdentityProviderIT {
         assertThat(post(request + refreshToken.replace("amy:", "bob:")).statusCode())
                 .isEqualTo(400);
         assertThat(post(request + refreshToken.replace("amy:", "")).statusCode())
+                .isEqualTo(400);
+    }
+
+    @Test
+    void refreshTokenOfASiteRenewsOnlyThatSitesAccess() throws Exception {
+        String cookies = cookies(get(identityProvider.siteLink(new SiteId(CLINIC, "south")), ""));
+        String refreshToken = new JsonObject(token(code(cookies), VERIFIER).body()).getString("refresh_token");
+        String request = "grant_type=refresh_token&refresh_token=";
+
+        JsonObject claims = claims(new JsonObject(post(request + refreshToken).body()).getString("access_token"));
+
+        assertThat(claims.getString("hosted_site")).isEqualTo("south");
+        assertThat(claims.getString("scope").split(" ")).containsExactlyInAnyOrder("site:read", "site:write");
+        assertThat(post(request + refreshToken.replace("/south:", "/east:")).statusCode())
+                .isEqualTo(400);
+        assertThat(post(request + refreshToken.replace("clinic/south:", "")).statusCode())
                 .isEqualTo(400);
     }
 

@@ -23,6 +23,8 @@ class NetworkStartPageIT {
             UpFixture.assertExpectedOutcome(panel);
             assertThat(panel.textContent())
                     .contains("Insurer reads the claim", "Rival Insurer cannot read the claim", "HTTP status 403");
+            assertThat(start.locator("#sites a").allTextContents())
+                    .containsExactly("East Pediatrics", "South Orthopedics");
             assertThat(Chromium.a11yViolations(start)).isEmpty();
             UpFixture.DEMONSTRATIONS.forEach(
                     name -> UpFixture.assertExpectedOutcome(UpFixture.demonstrate(start, name)));
