@@ -11,7 +11,7 @@ import { downloadPart } from './download/download.js';
 import { emergencyHistoryPart } from './emergency-history.js';
 import { historyPart } from './history.js';
 import { onScreen } from './parts.js';
-import { isSite, mayRead } from './permissions.js';
+import { mayRead } from './permissions.js';
 import { refusedPart, waitingPart } from './proposals.js';
 import { readsPart } from './reads.js';
 import { restrictedEntriesPart } from './restricted-entries.js';
@@ -65,7 +65,7 @@ export const TABS = [
   { id: 'medications', isShown: reads('medical', 'MedicationRequest', 'MedicationStatement'), render: medicationsTab },
   { id: 'documents', isShown: reads('medical', ...DOCUMENT_TYPES), render: documentsTab },
   { id: 'visits', isShown: reads('medical', 'Encounter', 'Appointment'), render: visitsTab },
-  { id: 'billing', isShown: (view) => !isSite(view.claims) && readsBills(view), render: (view) => [billingTab(view), !hasSummary(view) && onScreen(otherEntriesPart(view))] },
+  { id: 'billing', isShown: readsBills, render: (view) => [billingTab(view), !hasSummary(view) && onScreen(otherEntriesPart(view))] },
   { id: 'sharing', isShown: (view) => !view.isLimited || mayRead(view.claims, 'Consent', 'Patient'), render: sharing },
   { id: 'history', isShown: () => true, render: history },
 ];

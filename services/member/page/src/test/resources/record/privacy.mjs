@@ -7,9 +7,12 @@ import { Consortium } from './consortium.js';
 import { mergeEmergencies } from './emergency-history.js';
 import { lacks } from './emergency.js';
 import { forecastExclusion } from './exclusion-forecast.js';
+import { directoryCard, globalId } from './hashes.js';
 import { isGuardian, isScopeLimited, mayCorrect, mayRead, mayWriteConsents } from './permissions.js';
 import { ProofDisclosureTracker } from './proof-disclosure.js';
 import { refusalEffects } from './sharing.js';
+import { listSites } from './site-directory.js';
+import { rememberSite, siteScope, withSiteScopes } from './site-sign-in.js';
 import { oncePerView } from './view.js';
 
 const ROLES = { a: 'medical', b: 'medical', c: 'medical', office: 'billing', insurer: 'insurance' };
@@ -154,4 +157,32 @@ test('parts of one view share a response, and a failed request is sent again', a
   const view = {};
   await assert.rejects(load(view));
   assert.deepEqual([await load(view), await load(view), await load({})], [2, 2, 3]);
+});
+
+test('the list of sites has all pages, and no Organization that only claims to be a site', async () => {
+  const entry = (owner, site, name) => ({ resource: {
+    id: globalId({ card: directoryCard(owner), type: 'Organization', id: `hosted-site-${site}` }),
+    name,
+    identifier: [{ system: 'https://countersign.health/sites', value: `a/${site}` }],
+  } });
+  const first = { entry: [entry('a', 'south', 'South'), entry('b', 'south', 'Impostor')], link: [{ relation: 'next', url: 'https://a.example/fhir/Organization?page=2' }] };
+  const ask = async (path) => (path.endsWith('?page=2') ? { entry: [entry('a', 'east', 'East')] } : first);
+  assert.deepEqual(await listSites({ ask }), [{ id: 'a/east', name: 'East' }, { id: 'a/south', name: 'South' }]);
+});
+
+test("a site's staff request no scope of the host, and keep those of the identity provider", () => {
+  assert.equal(siteScope('openid cards:read cards:write emergency:request user/Patient.rs site:read'), 'openid site:read site:write');
+  assert.equal(siteScope('api://tenant/a/access_as_user offline_access'), 'api://tenant/a/access_as_user offline_access');
+});
+
+test("a browser requests a site's scopes at ?site, and until another user signs in", () => {
+  const stored = new Map();
+  const value = { getItem: (key) => stored.get(key) ?? null, setItem: (key, text) => stored.set(key, text), removeItem: (key) => stored.delete(key) };
+  Object.defineProperties(globalThis, { localStorage: { value }, location: { value: { search: '' } } });
+  const provider = withSiteScopes({ scope: 'cards:read' });
+  assert.equal(provider.scope, 'cards:read');
+  assert.deepEqual([rememberSite({ hosted_site: 'south' }), rememberSite({ hosted_site: 'south' }), provider.scope], [true, false, 'site:read']);
+  assert.deepEqual([rememberSite({}), provider.scope], [false, 'cards:read']);
+  globalThis.location.search = '?site';
+  assert.equal(provider.scope, 'site:read');
 });

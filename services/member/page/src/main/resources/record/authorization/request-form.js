@@ -1,5 +1,6 @@
 // The forms in which a provider requests, updates and cancels a prior authorization.
 
+import { workplaceName } from '../attribution.js';
 import { CPT, ICD_10_CM, LIMITS } from '../billing/draft.js';
 import { choice, field, reasonBox } from '../billing/fields.js';
 import { RowList } from '../billing/row-list.js';
@@ -91,7 +92,7 @@ function partyFields(coverages, view) {
   const payer = row(...payerFields(coverages[0]));
   coverage.addEventListener('change', ({ target }) => payer.replaceChildren(...payerFields(coverages[/** @type {HTMLSelectElement} */ (target).selectedIndex])));
   const provider = latestProvider(view);
-  return [coverage, payer, row(field(words.provider, 'provider', provider?.display ?? consortium.name(record.organization), { required: true, maxlength: 100 }),
+  return [coverage, payer, row(field(words.provider, 'provider', provider?.display ?? workplaceName({ consortium, record }), { required: true, maxlength: 100 }),
     field(words.npi, 'npi', provider?.identifier.value ?? '', { required: true, inputmode: 'numeric' }))];
 }
 

@@ -73,7 +73,7 @@ function sharingNotice(desk) {
   const { consortium, organization } = desk;
   const names = [consortium.site?.name, consortium.names(defaultParties(desk))].filter(Boolean).join(', ');
   return el('div', { class: 'form-patient' }, el('p', {}, el('strong', {}, words.sharedWith(names))),
-    quiet(words.sharingHint, ' ', words.checkScope(consortium.site?.name ?? consortium.name(organization))));
+    quiet(consortium.document.sharing && [words.othersJoin, ' '], words.sharingHint, ' ', words.checkScope(consortium.site?.name ?? consortium.name(organization))));
 }
 
 /** @param {Desk} desk */

@@ -11,6 +11,7 @@ const en = {
   correct: 'Correct details',
   correctOf: (/** @type {string} */ name, /** @type {string} */ author) => `Correct details: ${name} (${author})`,
   sharedWith: phrase('The new record will be shared by ', '.'),
+  othersJoin: 'Your billing office also takes part. The patient’s health plan and other providers can join later.',
   sharingHint: 'Each organization reads only the sections that its role allows.',
   checkScope: phrase('The duplicate check covers the records that are shared with ', ', including those that other organizations created.'),
   fields: {
@@ -92,6 +93,7 @@ const de = {
   correct: 'Stammdaten korrigieren',
   correctOf: (name, author) => `Stammdaten korrigieren: ${name} (${author})`,
   sharedWith: phrase('Die neue Akte wird gemeinsam geführt von: ', '.'),
+  othersJoin: 'Ihre Abrechnungsstelle ist ebenfalls beteiligt. Die Krankenversicherung und andere Behandelnde können später hinzukommen.',
   sharingHint: 'Jede Einrichtung liest nur die Bereiche, die ihre Rolle erlaubt.',
   checkScope: phrase('Die Dublettenprüfung umfasst alle Akten, die mit ', ' geteilt sind, auch die anderer Einrichtungen.'),
   fields: {

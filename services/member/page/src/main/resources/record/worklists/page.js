@@ -61,9 +61,12 @@ const LISTS = [
   { name: 'emergencies', scope: 'audit:read', sections: ['medical'], render: emergenciesList },
 ];
 
+/** The lists whose routes accept a site's token. */
+const SITE_LISTS = ['receivables', 'authorizations', 'authorization-report', 'duplicates'];
+
 /** @type {(list: WorkList, context: Context) => string | null} */
 function whyUnavailable({ name, scope, sections, roles }, { claims, consortium, organization }) {
-  if (isSite(claims) && name !== 'duplicates') return words.notForSite;
+  if (isSite(claims) && !SITE_LISTS.includes(name)) return words.notForSite;
   if (!sections.every((section) => consortium.reads(organization, section))) return words.notForOrganization;
   if (roles && !roles.some((role) => consortium.hasRole(organization, role))) return words.notForRole;
   return mayUse(claims, scope) ? null : words.needsScope(scope);
