@@ -10,7 +10,6 @@ import health.countersign.domain.OrganizationId;
 import health.countersign.lab.client.AccessTokenCache;
 import health.countersign.lab.client.MemberClients;
 import health.countersign.platform.operations.WallClock;
-import health.countersign.rules.resource.Site;
 import health.countersign.store.entry.FhirIdAndSearchIndex;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -66,17 +65,12 @@ final class SampleClient implements AutoCloseable {
                 .toList();
     }
 
-    /** Lists a site in its host's directory. A listed site is left alone, because a user may have changed it. */
-    void addSite(Site site) throws IOException {
-        OrganizationId host = site.id().host();
-        if (findFirst(
-                        host,
-                        "Organization?_id="
-                                + FhirIdAndSearchIndex.globalId(
-                                        CardId.directoryOf(host), Site.TYPE, Site.entryId(site.id())))
-                .isEmpty()) {
-            write(new SampleTemplate.Step(
-                    host, List.of(new JsonObject(site.entry().toString())), List.of()));
+    /** Adds an Organization to a member's directory. A listed one is left alone, because a user may have changed it. */
+    void addToDirectory(OrganizationId owner, JsonObject organization) throws IOException {
+        String id =
+                FhirIdAndSearchIndex.globalId(CardId.directoryOf(owner), "Organization", organization.getString("id"));
+        if (findFirst(owner, "Organization?_id=" + id).isEmpty()) {
+            write(new SampleTemplate.Step(owner, List.of(organization), List.of()));
         }
     }
 

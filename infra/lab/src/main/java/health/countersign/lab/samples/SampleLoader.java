@@ -4,7 +4,6 @@ import health.countersign.app.console.Console;
 import health.countersign.app.consortium.ConsortiumDirectoryLayout;
 import health.countersign.app.consortium.LocalKeyTokenIssuer;
 import health.countersign.domain.OrganizationId;
-import health.countersign.rules.resource.Site;
 import java.io.IOException;
 import java.net.URI;
 import java.util.List;
@@ -40,8 +39,9 @@ public final class SampleLoader {
         }
         console.status("adding the sample sites");
         try (SampleClient client = new SampleClient(LocalKeyTokenIssuer.of(files), services)) {
-            for (Site site : SampleNetwork.SITES) {
-                client.addSite(site);
+            for (SampleSite site : SampleNetwork.SITES) {
+                client.addToDirectory(SampleNetwork.HOST, site.entry());
+                client.addToDirectory(site.office(), site.officeProfile());
             }
         } catch (IOException failed) {
             console.note("could not add the sample sites: " + failed.getMessage());

@@ -13,9 +13,15 @@ import java.util.Map;
 public final class SampleNetwork {
 
     static final OrganizationId HOST = new OrganizationId("site-host");
-    static final List<Site> SITES = List.of(
-            new Site(new SiteId(HOST, "east"), "East Pediatrics"),
-            new Site(new SiteId(HOST, "south"), "South Orthopedics"));
+    static final List<SampleSite> SITES = List.of(
+            new SampleSite(
+                    new Site(new SiteId(HOST, "east"), "East Pediatrics"),
+                    "1999900016",
+                    new OrganizationId("rival-office")),
+            new SampleSite(
+                    new Site(new SiteId(HOST, "south"), "South Orthopedics"),
+                    "1999900024",
+                    new OrganizationId("billing-office")));
 
     private SampleNetwork() {}
 
