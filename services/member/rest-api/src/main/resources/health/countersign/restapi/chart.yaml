@@ -46,6 +46,7 @@ ChartCard:
     organization: {$ref: "#/components/schemas/OrganizationId"}
     parties: {type: array, items: {$ref: "#/components/schemas/OrganizationId"}}
     readers: {type: array, items: {$ref: "#/components/schemas/OrganizationId"}}
+    sites: {type: array, items: {$ref: "#/components/schemas/Site"}}
     joined: {type: array, items: {$ref: "#/components/schemas/CardId"}}
     revision:
       description: Absent with `restricted=false`.
