@@ -5,10 +5,12 @@ import health.countersign.app.consortium.LocalTokenScopes;
 import health.countersign.client.Response;
 import health.countersign.client.RestClient;
 import health.countersign.client.Retry;
+import health.countersign.domain.CardId;
 import health.countersign.domain.OrganizationId;
 import health.countersign.lab.client.AccessTokenCache;
 import health.countersign.lab.client.MemberClients;
 import health.countersign.platform.operations.WallClock;
+import health.countersign.store.entry.FhirIdAndSearchIndex;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -61,6 +63,15 @@ final class SampleClient implements AutoCloseable {
                 .map(location -> location.substring(location.lastIndexOf('/') + 1))
                 .distinct()
                 .toList();
+    }
+
+    /** Adds an Organization to a member's directory. A listed one is left alone, because a user may have changed it. */
+    void addToDirectory(OrganizationId owner, JsonObject organization) throws IOException {
+        String id =
+                FhirIdAndSearchIndex.globalId(CardId.directoryOf(owner), "Organization", organization.getString("id"));
+        if (findFirst(owner, "Organization?_id=" + id).isEmpty()) {
+            write(new SampleTemplate.Step(owner, List.of(organization), List.of()));
+        }
     }
 
     /** Submits a request for prior authorization without waiting for a decision, and returns its location. */

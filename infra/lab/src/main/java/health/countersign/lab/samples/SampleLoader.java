@@ -31,6 +31,23 @@ public final class SampleLoader {
         this.gateways = gateways;
     }
 
+    /** Lists the missing sites of the {@link SampleNetwork}, or reports why it cannot. */
+    public void addSites(ConsortiumDirectoryLayout files) {
+        if (!services.containsKey(SampleNetwork.HOST)) {
+            console.note("this consortium keeps its members and terms; for the sample sites, use a new --dir");
+            return;
+        }
+        console.status("adding the sample sites");
+        try (SampleClient client = new SampleClient(LocalKeyTokenIssuer.of(files), services)) {
+            for (SampleSite site : SampleNetwork.SITES) {
+                client.addToDirectory(SampleNetwork.HOST, site.entry());
+                client.addToDirectory(site.office(), site.officeProfile());
+            }
+        } catch (IOException failed) {
+            console.note("could not add the sample sites: " + failed.getMessage());
+        }
+    }
+
     /** Writes the missing samples. If one cannot be written, reports the cause and continues with the next. */
     public void load(ConsortiumDirectoryLayout files) {
         SampleProgressFile progress = SampleProgressFile.read(files);
