@@ -77,7 +77,7 @@ final class PageTokenIssuer {
         Person user = Person.localUser();
         Map<String, String> claims = new HashMap<>(Map.of("name", user.name()));
         grant.site().ifPresent(site -> claims.put(SiteScopes.CLAIM, site.name()));
-        Set<String> scopes = grant.site().isPresent() ? SiteScopes.ALL : LocalTokenScopes.ALL;
+        Set<String> scopes = grant.site().isPresent() ? SiteScopes.STAFF : LocalTokenScopes.ALL;
         return vertx.executeBlocking(
                 () -> tokens.withUserClaims(claims).token(grant.organization(), user.subject(), scopes));
     }

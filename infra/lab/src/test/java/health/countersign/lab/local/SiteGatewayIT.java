@@ -1,6 +1,5 @@
 package health.countersign.lab.local;
 
-import health.countersign.lab.subscription.EndpointStub;
 import static health.countersign.processes.Eventually.eventually;
 import static health.countersign.processes.Eventually.until;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -17,6 +16,7 @@ import health.countersign.consortium.keys.PlannedFoundingMember;
 import health.countersign.domain.Participant;
 import health.countersign.domain.Role;
 import health.countersign.lab.ConsortiumFixtures;
+import health.countersign.lab.subscription.EndpointStub;
 import health.countersign.platform.auth.SiteScopes;
 import health.countersign.rules.resource.Site;
 import io.vertx.core.Vertx;
@@ -233,12 +233,12 @@ class SiteGatewayIT {
 
     /** Subscribes to a site's results, and returns the path of the active subscription. */
     private static String subscribe(Participant site, String endpoint) throws Exception {
-        String subscription = """
+        String subscription =
+                """
                 {"resourceType": "Subscription", "status": "requested", "reason": "Results",
                  "criteria": "http://hl7.org/fhir/us/core/SubscriptionTopic/patient-data-feed",
                  "channel": {"type": "rest-hook", "endpoint": "%s", "payload": "application/fhir+json",
-                  "_payload": {"extension": [{"url": "%s-payload-content", "valueCode": "full-resource"}]}}}"""
-                .formatted(endpoint, "http://hl7.org/fhir/uv/subscriptions-backport/StructureDefinition/backport");
+                  "_payload": {"extension": [{"url": "%s-payload-content", "valueCode": "full-resource"}]}}}""".formatted(endpoint, "http://hl7.org/fhir/uv/subscriptions-backport/StructureDefinition/backport");
         URI address = gateway(site, "/fhir/Subscription");
         HttpResponse<String> created = ConsortiumFixtures.send(ConsortiumFixtures.request(address, TOKENS.get(site))
                 .header("content-type", "application/fhir+json")

@@ -178,11 +178,11 @@ public record GatewaySettingsWriter(ConsortiumDirectoryLayout files, Participant
         gateway.putObject("cda").put("time-zone", zone);
         gateway.withObject("/x12").put("zone", zone);
         gateway.putObject("subscriptions")
-                    .put("events", addresses.notification().toString())
-                    .put("audience", addresses.audiences().notification())
-                    .putArray("networks")
-                    .add("127.0.0.0/8")
-                    .add("::1");
+                .put("events", addresses.notification().toString())
+                .put("audience", addresses.audiences().notification())
+                .putArray("networks")
+                .add("127.0.0.0/8")
+                .add("::1");
         return gateway;
     }
 

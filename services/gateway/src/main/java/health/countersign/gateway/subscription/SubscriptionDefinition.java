@@ -24,7 +24,7 @@ record SubscriptionDefinition(
         boolean provenance,
         PatientVersion patient,
         boolean adjusted,
- @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean ofSite) {
+        @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean ofSite) {
 
     /** A Patient's id, and a change that wrote the Patient. That change is erased only with the whole card. */
     record PatientVersion(String id, String change) {

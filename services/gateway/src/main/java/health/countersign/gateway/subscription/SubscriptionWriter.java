@@ -125,8 +125,14 @@ record SubscriptionWriter(
         boolean provenance = mayRead(caller, "Provenance");
         return checkAddress(request)
                 .compose(allowed -> findPatient(request.criteria().patients(), old))
-                .map(patient ->
-                        new SubscriptionDefinition(resource, base, types, provenance, patient, request.adjusted(), caller.site().isPresent()));
+                .map(patient -> new SubscriptionDefinition(
+                        resource,
+                        base,
+                        types,
+                        provenance,
+                        patient,
+                        request.adjusted(),
+                        caller.site().isPresent()));
     }
 
     /** Fails with 403 unless the caller may read all resources of each type by their ids. */

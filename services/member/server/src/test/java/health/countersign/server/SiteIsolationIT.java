@@ -192,6 +192,26 @@ class SiteIsolationIT extends SiteTestBase {
     }
 
     @Test
+    void erasureKeepsThePatientOutOnlyAtTheSitesThatHadHerAlsoAfterARebuild() throws Exception {
+        Person erased = Person.next();
+        String card = register(SOUTH, erased).card();
+        String erasure = expect(202, post(HOST, "/v1/cards/" + card + "/erasures", JsonObject.of("wholeCard", true)))
+                .bodyAsJsonObject()
+                .getString("change");
+        eventually(() ->
+                expect(204, post(PARTNER, "/v1/erasures/" + erasure + "/answer", JsonObject.of("approve", true))));
+        committed(HOST, erasure);
+        consortium.stop(HOST);
+        dropView();
+        consortium.start(HOST);
+
+        eventually(() -> assertThat(
+                        send(SOUTH, "POST /fhir/Patient", erased.patient()).bodyAsString())
+                .contains("patient-erased"));
+        expect(201, send(EAST, "POST /fhir/Patient", erased.patient()));
+    }
+
+    @Test
     void tokenNeedsAnActiveSiteAndSiteScopes() {
         expect(403, send("unknown", "GET /fhir/Patient", ""));
         expect(

@@ -1,7 +1,5 @@
 package health.countersign.member.admission;
 
-import health.countersign.rules.resource.Site;
-import health.countersign.rules.resource.SiteTag;
 import static health.countersign.member.InMemoryConsortium.NOW;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -21,6 +19,8 @@ import health.countersign.member.link.PatientMatchReviewQueue;
 import health.countersign.member.link.SamePatientDecisionPlanner;
 import health.countersign.member.submit.CardHandoverRequestParser;
 import health.countersign.member.submit.Submission;
+import health.countersign.rules.resource.Site;
+import health.countersign.rules.resource.SiteTag;
 import health.countersign.store.audit.AuditAction;
 import health.countersign.store.audit.AuditLogTable;
 import health.countersign.store.content.Content;
@@ -28,7 +28,6 @@ import health.countersign.store.entry.RemoteMatchTable.Row;
 import health.countersign.store.entry.RemoteMatchTable.State;
 import health.countersign.store.entry.SamePatientDecision;
 import health.countersign.store.ledger.LockedCardFinder;
-import health.countersign.store.ledger.SiteCardTable;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -294,7 +293,10 @@ class AdmissionTest extends AdmissionTestBase {
         assertThat(unfollowed(31)).containsExactly(AuditAction.ADMISSION);
         exchangeKeys();
         Site west = new Site(new SiteId(id(SOUTH), "west"), "West");
-        write(SOUTH, first, new Content.Entry("Encounter", "e0", SiteTag.replace(visit("e0").body(), Optional.of(west))));
+        write(
+                SOUTH,
+                first,
+                new Content.Entry("Encounter", "e0", SiteTag.replace(visit("e0").body(), Optional.of(west))));
         assertThat(unfollowed(31))
                 .as("after care by one of the provider's sites")
                 .hasSize(1);

@@ -1,6 +1,5 @@
 package health.countersign.member.submit;
 
-import health.countersign.rules.resource.SiteTag;
 import static health.countersign.member.InMemoryConsortium.change;
 import static health.countersign.member.InMemoryConsortium.observation;
 import static health.countersign.processes.Eventually.await;
@@ -27,6 +26,7 @@ import health.countersign.platform.tracing.Tracer;
 import health.countersign.rules.resource.FhirJsonCodec;
 import health.countersign.rules.resource.Site;
 import health.countersign.rules.resource.SiteAdmission;
+import health.countersign.rules.resource.SiteTag;
 import health.countersign.store.Database;
 import health.countersign.store.TestStoreFactory;
 import health.countersign.store.content.Content;
@@ -97,7 +97,8 @@ class ResubmitterTest extends InMemoryConsortiumTestBase {
         Bytes admission =
                 Bytes.of(FhirJsonCodec.bytes(new SiteAdmission(site, CardId.random(), isAdmitted).resource()));
         Proposal old = proposeRepeating("final");
-        hospital.run(session -> new SiteCardTable(session).onProposed(old, SiteTag.replace(admission, Optional.of(site))));
+        hospital.run(
+                session -> new SiteCardTable(session).onProposed(old, SiteTag.replace(admission, Optional.of(site))));
         consortium.commit(hospital.sign(InMemoryConsortium.change(
                 card, new Content.Entry(Site.TYPE, SiteAdmission.entryId(site.id()), admission))));
         end(expired(old));
