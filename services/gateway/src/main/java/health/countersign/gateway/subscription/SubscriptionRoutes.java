@@ -29,7 +29,8 @@ import java.util.Set;
 import java.util.function.Function;
 
 /**
- * The routes below {@code /fhir/Subscription}, to which the organization's service forwards requests. A site calls them directly.
+ * The routes below {@code /fhir/Subscription}, to which the organization's service forwards requests. A site calls
+ * them directly.
  *
  * @param defaultBase the FHIR base URL for a request that was not forwarded
  */
