@@ -15,6 +15,7 @@ import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -27,6 +28,9 @@ import org.apache.commons.io.function.Uncheck;
  */
 final class ClaimImportClient implements AutoCloseable {
     private final FhirBulkImporter importer;
+
+    /** The insurer, if a sharing term would otherwise keep it from the cards on which it writes the first Coverage. */
+    private final Optional<OrganizationId> furtherParty;
 
     /** The importer blocks, so each patient in progress needs a thread. The caller limits their number. */
     private final ExecutorService threads = Executors.newCachedThreadPool();
@@ -48,6 +52,7 @@ final class ClaimImportClient implements AutoCloseable {
             case INSURANCE -> insurer;
             case IDENTITY, MEDICAL, CONSENT -> hospital;
         };
+        this.furtherParty = clients.consortium().document().sharing().map(_ -> insurer);
         this.importer = new FhirBulkImporter(
                 clients.vertx(),
                 clients.members()::of,
@@ -57,7 +62,8 @@ final class ClaimImportClient implements AutoCloseable {
     }
 
     /** Imports a new copy of the patient. The future fails unless every resource is committed. */
-    Future<Void> importCopy(PatientBundleTemplate patient) {
+    Future<Void> importCopy(PatientBundleTemplate template) {
+        PatientBundleTemplate patient = furtherParty.map(template::sharedWith).orElse(template);
         return Future.fromCompletionStage(CompletableFuture.runAsync(
                         () -> {
                             InputStream bundle =

@@ -5,7 +5,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import health.countersign.domain.OrganizationId;
 import health.countersign.rules.resource.FhirJsonCodec;
+import health.countersign.rules.resource.MemberReferenceResolver;
 import io.vertx.core.buffer.Buffer;
 import java.util.HashMap;
 import java.util.List;
@@ -130,6 +132,17 @@ record PatientBundleTemplate(String json, ObjectNode patient, int resources, int
                         .remove("reference");
             }
         }
+    }
+
+    /** Returns a template whose Patient references a member, which thereby becomes a party of the new card. */
+    PatientBundleTemplate sharedWith(OrganizationId member) {
+        ObjectNode referencing = patient.deepCopy();
+        referencing
+                .putObject("managingOrganization")
+                .putObject("identifier")
+                .put("system", MemberReferenceResolver.SYSTEM)
+                .put("value", member.value());
+        return new PatientBundleTemplate(json, referencing, resources, claims);
     }
 
     /** Returns the Bundle of another person, with new ids and identifiers. References within it still resolve. */

@@ -250,7 +250,7 @@ public final class BundleClient {
 
     /** Returns whether an organization is a party of a change, and has not yet shown that it has received it. */
     private static boolean isOnItsWay(JsonObject status, OrganizationId organization) {
-        JsonArray parties = status.getJsonArray("parties"); // absent once the change is committed
+        JsonArray parties = status.getJsonArray("parties"); // Release 0.5.0 omits them for a committed change.
         return (parties == null || parties.contains(organization.value()))
                 && status.getJsonArray("approvals", new JsonArray()).stream()
                         .noneMatch(approval ->

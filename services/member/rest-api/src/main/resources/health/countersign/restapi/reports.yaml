@@ -65,7 +65,7 @@ ChangeStatus:
           reasons: {type: array, items: {$ref: "#/components/schemas/Finding"}}
           at: {$ref: "#/components/schemas/StepAt"}
     parties:
-      description: The organizations that receive the change. Absent once the change is committed.
+      description: The organizations that receive the change. A list of changes omits them for a committed change.
       type: array
       items: {$ref: "#/components/schemas/OrganizationId"}
     awaiting: {$ref: "#/components/schemas/Awaiting"}

@@ -105,6 +105,7 @@ public record ProposalStatusRenderer(LocalMember self, FindingCatalog catalog) {
      */
     public Optional<Report> withTimeline(SqlSession session, ChangeId change) {
         Optional<Report> report = of(session, change);
+        report.ifPresent(found -> putParties(found.body(), found.header()));
         report.ifPresent(found -> new ChangeTimelineRenderer(session).addTo(found.body(), change));
         report.filter(found -> found.header().erasure().isPresent())
                 .ifPresent(found -> found.body()
@@ -168,13 +169,19 @@ public record ProposalStatusRenderer(LocalMember self, FindingCatalog catalog) {
         return new Report(body, change.evidence().header(), true);
     }
 
+    private void putParties(ObjectNode body, Header header) {
+        self.epoch().members(header.parties()).stream()
+                .map(OrganizationId::value)
+                .forEach(body.putArray("parties")::add);
+    }
+
     private Report report(SqlSession session, StoredProposal stored) {
         Header header = stored.header();
         ObjectNode body = head(stored.change(), header, stored.state());
         putTime(body, stored.appended());
         putResponses(body, validResponses(session, stored.change(), header));
-        ArrayNode parties = body.putArray("parties");
-        self.epoch().members(header.parties()).forEach(id -> parties.add(id.value()));
+        putParties(body, header);
+
         ArrayNode awaiting = body.putArray("awaiting");
         awaited(session, stored).forEach(id -> awaiting.add(id.value()));
         if (isWithdrawn(session, stored)) {
