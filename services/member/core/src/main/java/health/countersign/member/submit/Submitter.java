@@ -1,6 +1,5 @@
 package health.countersign.member.submit;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.ReviewResponse;
@@ -24,7 +23,6 @@ import health.countersign.store.proposal.StoredProposal;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.time.Duration;
-import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -33,6 +31,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
+import java.util.stream.IntStream;
 
 /**
  * Publishes proposed changes to Kafka. Each is first signed and stored in the outbox table. The stored bytes are then
@@ -320,30 +319,34 @@ public final class Submitter {
                     request.inTransaction().accept(session, signed.last());
                     return Map.entry(signed, signedAsSent(session, group, signed.requested()));
                 })
-                .onSuccess(result -> result.getValue()
-                        .forEach((change, resources) -> signer.self()
-                                .searchIndexCache()
-                                .prepareInBackground(store, change.card(), change.change(), resources)))
+                .onSuccess(result -> result.getValue().forEach(index -> {
+                    OutboxRecord change = result.getKey().requested().get(index);
+                    signer.self()
+                            .searchIndexCache()
+                            .prepareInBackground(
+                                    store,
+                                    change.card(),
+                                    change.change(),
+                                    group.get(index).resources());
+                }))
                 .map(Map.Entry::getKey);
     }
 
-    /** Returns the resources of the large changes to which the signer has added neither derived Consents nor tags. */
-    private Map<OutboxRecord, List<JsonNode>> signedAsSent(
-            SqlSession session, List<Submission> group, List<OutboxRecord> records) {
-        Map<OutboxRecord, List<JsonNode>> resources = new IdentityHashMap<>();
-        for (int i = 0; i < group.size(); i++) {
-            Submission sent = group.get(i);
-            if (sent.resources().size() >= SearchIndexCache.MIN_ENTRIES
-                    && sent.section() != Section.CONSENT
-                    && !attributor.changes(sent)
-                    && !(sent.section().holdsClaims()
-                            && new SiteCardTable(session)
-                                    .ownerOf(records.get(i).change())
-                                    .isPresent())) {
-                resources.put(records.get(i), sent.resources());
-            }
-        }
-        return resources;
+    /** Returns the indexes of the large changes to which the signer has added neither derived Consents nor tags. */
+    private List<Integer> signedAsSent(SqlSession session, List<Submission> group, List<OutboxRecord> records) {
+        return IntStream.range(0, group.size())
+                .filter(index -> {
+                    Submission sent = group.get(index);
+                    return sent.resources().size() >= SearchIndexCache.MIN_ENTRIES
+                            && sent.section() != Section.CONSENT
+                            && !attributor.changes(sent)
+                            && !(sent.section().holdsClaims()
+                                    && new SiteCardTable(session)
+                                            .ownerOf(records.get(index).change())
+                                            .isPresent());
+                })
+                .boxed()
+                .toList();
     }
 
     /** Publishes a signed and stored proposal to Kafka. If Kafka does not acknowledge it, it is sent again later. */
