@@ -9,8 +9,11 @@ public final class SiteScopes {
     /** The claim that names the caller's site within its organization. */
     public static final String CLAIM = "hosted_site";
 
+    /** The scope for managing a site's FHIR subscriptions. */
+    public static final String SUBSCRIBE = "site:subscribe";
+
     private static final Map<String, String> MEMBER_SCOPES =
-            Map.of("site:read", "cards:read", "site:write", "cards:write", "site:subscribe", "subscriptions:write");
+            Map.of("site:read", "cards:read", "site:write", "cards:write", SUBSCRIBE, "subscriptions:write");
 
     /** The scopes of a site's staff. */
     public static final Set<String> STAFF = Set.of("site:read", "site:write");

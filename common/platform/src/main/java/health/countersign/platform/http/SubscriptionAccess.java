@@ -3,6 +3,7 @@ package health.countersign.platform.http;
 import health.countersign.domain.OrganizationId;
 import health.countersign.platform.auth.Caller;
 import health.countersign.platform.auth.FhirPermissionExtent;
+import health.countersign.platform.auth.SiteScopes;
 import health.countersign.platform.auth.SmartScopeOperation;
 import java.util.Collection;
 import java.util.List;
@@ -21,7 +22,8 @@ public final class SubscriptionAccess {
             throw Problems.forbidden("Only staff and systems can use subscriptions.");
         }
         if (!caller.hasScope(SCOPE)) {
-            throw Problems.forbidden("The access token does not have the required scope " + SCOPE + ".");
+            throw Problems.forbidden("The access token does not have the required scope %s."
+                    .formatted(caller.site().isPresent() ? SiteScopes.SUBSCRIBE : SCOPE));
         }
     }
 

@@ -71,7 +71,7 @@ public final class OrganizationFolder {
         if (Files.isDirectory(layout.sites()) && requested.contains(BackupPart.GATEWAY)) {
             folders.addAll(subfolders(layout.sites()));
         }
-        return folders;
+        return List.copyOf(folders);
     }
 
     private static List<Path> subfolders(Path directory) throws IOException {

@@ -88,7 +88,7 @@ public final class TokenCommand extends ConsoleCommand {
             split = "\\s+",
             hideParamSyntax = true,
             description = "Scope of the token, such as cards:read or user/Patient.rs. May be repeated, or be a list"
-                    + " with spaces. Default: all scopes of staff, or those of a patient.")
+                    + " with spaces. Default: all scopes of staff, those of a patient, or site:read and site:write.")
     private Set<String> scopes = new TreeSet<>();
 
     @Option(

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.domain.CardId;
 import health.countersign.domain.ChangeId;
+import health.countersign.domain.Header;
 import health.countersign.domain.Section;
 import health.countersign.member.access.ApiScopes;
 import health.countersign.member.access.ResourceAccessPolicy;
@@ -34,6 +35,8 @@ import health.countersign.restapi.CardResponseWriter.Part;
 import health.countersign.store.audit.AuditLogTable;
 import health.countersign.store.audit.AuditLogTable.LoggedAccess;
 import health.countersign.store.engine.SqlSession;
+import health.countersign.store.entry.EntryTable;
+import health.countersign.store.ledger.CardTable;
 import health.countersign.store.ledger.MissingContentTable;
 import io.vertx.core.Future;
 import io.vertx.ext.web.Router;
@@ -286,8 +289,19 @@ record ReadApi(
                                                 self, new CardReadPolicy(caller).entries(session))::apply)),
                         result -> result.succeeded()
                                 && result.result().filter(Report::isFinal).isEmpty())
-                .map(report ->
-                        report.filter(found -> self.isInvolved(found.header())).orElseThrow(Problems::notFound));
+                .map(report -> report.orElseThrow(Problems::notFound))
+                .compose(report -> self.isInvolved(report.header())
+                        ? Future.succeededFuture(report)
+                        : store.check(session -> requireInHistory(session, report.header()))
+                                .map(report));
+    }
+
+    /** A party that has joined a card later may follow the earlier changes whose content it has received. */
+    private void requireInHistory(SqlSession session, Header header) {
+        if (new CardTable(session).parties(header.card()).filter(self::isAmong).isEmpty()
+                || !new EntryTable(session).contains(ChangeId.of(header))) {
+            throw Problems.notFound();
+        }
     }
 
     /**

@@ -256,6 +256,39 @@ class SiteClaimsIT extends SiteBillingTestBase {
     }
 
     @Test
+    void siteCannotBillWithAnotherSitesNpi() {
+        expect(403, send(EAST, "POST /fhir/Claim", claim(atEast, npiOf(SOUTH), visit(EAST, atEast), 300)));
+    }
+
+    @Test
+    void admittedOfficeFollowsEarlierChangesAndLeavesWithItsExcludedSiteWhichStillSettles() {
+        Person shared = Person.next();
+        Registration first = register(SOUTH, shared);
+        Registration second = admit(EAST, shared, first);
+        String registration = versionOf(new JsonObject(text(SOUTH, "/fhir/Patient/" + first.id())));
+        awaitAt(RIVAL_OFFICE, "Patient/" + first.id());
+        assertThat(text(RIVAL_OFFICE, "/v1/proposals/" + registration)).contains(first.card());
+        expect(404, send(OTHER_PLAN, "GET /v1/proposals/" + registration, ""));
+        JsonObject claim = write(EAST, claim(second, npiOf(EAST), visit(EAST, second), 100));
+
+        succeed(deny(first, EAST));
+
+        eventually(() -> assertThat(new JsonObject(text(SOUTH, "/v1/cards/" + first.card())).getJsonArray("parties"))
+                .contains(OFFICE)
+                .doesNotContain(RIVAL_OFFICE));
+        write(EAST, copay(nameOf(claim)));
+        expect(409, send(EAST, "POST /fhir/Claim", claim(second, npiOf(EAST), visit(SOUTH, first), 100)));
+    }
+
+    private static String copay(String claim) {
+        return ("{'resourceType':'PaymentReconciliation','status':'active','created':'2026-04-21',"
+                        + "'paymentDate':'2026-04-21','paymentAmount':{'value':20,'currency':'USD'},'detail':[{"
+                        + "'type':{'coding':[{'system':'%s','code':'patient-payment'}]},"
+                        + "'request':{'reference':'%s'},'amount':{'value':20,'currency':'USD'}}]}")
+                .formatted("https://countersign.health/posting-types", claim);
+    }
+
+    @Test
     void siteBillsAPayerThatOnlyItHasAccepted() {
         ObjectNode north = new ProfileResource(site("north", "North Clinic"))
                 .accepting(

@@ -5,6 +5,7 @@ import health.countersign.domain.Epoch;
 import health.countersign.domain.Handover;
 import health.countersign.domain.Organization;
 import health.countersign.domain.OrganizationId;
+import health.countersign.domain.Participant;
 import health.countersign.domain.Parties;
 import health.countersign.domain.Section;
 import health.countersign.member.card.CardRestrictions;
@@ -19,6 +20,8 @@ import health.countersign.store.entry.LinkedCardGroup;
 import health.countersign.store.entry.ResourceRepository;
 import health.countersign.store.ledger.CommittedChangeTable;
 import health.countersign.store.ledger.MissingContentTable;
+import health.countersign.store.ledger.SiteCardTable;
+import health.countersign.store.ledger.SiteExclusionFinder;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -28,13 +31,15 @@ import java.util.Set;
 
 /**
  * Plans the handovers by which a card's parties follow the patient. A plan joins when its coverage is presented, and
- * leaves when it ends. A party leaves if it was added for another patient. An instance serves one request.
+ * leaves when it ends. A party leaves if it was added for another patient, and an office if the patient has excluded
+ * the provider with which it was admitted. An instance serves one request.
  */
 public final class CarePartyPlanner {
     private final LocalMember self;
     private final Epoch epoch;
     private final SqlSession session;
     private final Instant now;
+    private final CardId card;
     private final LinkedCardGroup person;
     private final PartyHistory history;
     private final TreatingSiteFinder sites;
@@ -45,6 +50,7 @@ public final class CarePartyPlanner {
         this.epoch = epoch;
         this.session = session;
         this.now = now;
+        this.card = card;
         this.person = new LinkedCardFinder(session).person(card);
         this.history = new PartyHistory(self, session, card);
         this.sites = new TreatingSiteFinder(session, card);
@@ -55,6 +61,7 @@ public final class CarePartyPlanner {
     public Optional<PlannedHandover> next(Parties parties) {
         List<OrganizationId> before = epoch.members(parties);
         return revocation(before)
+                .or(() -> offices(before))
                 .or(() -> lacksStatements() ? Optional.empty() : plans(before))
                 .filter(planned -> epoch.canBeWritten(
                         Section.IDENTITY, Parties.of(planned.handover().parties())));
@@ -86,6 +93,40 @@ public final class CarePartyPlanner {
                         new Handover(next, false),
                         HandoverCause.of(HandoverCause.Kind.REVOCATION),
                         "a party was added for another patient"));
+    }
+
+    private Optional<PlannedHandover> offices(List<OrganizationId> before) {
+        List<OrganizationId> after =
+                before.stream().filter(party -> !worksOnlyForExcluded(party)).toList();
+        return Optional.of(after)
+                .filter(next -> !next.equals(before))
+                .map(next -> new PlannedHandover(
+                        new Handover(next, false),
+                        HandoverCause.of(HandoverCause.Kind.RESTRICTION),
+                        "the patient has excluded the provider of a billing office"));
+    }
+
+    /** Returns whether an admitted office works for some of her providers, and she has excluded them all. */
+    private boolean worksOnlyForExcluded(OrganizationId party) {
+        if (epoch.document().writes(party, Section.IDENTITY)
+                || history.lastStepOf(party)
+                        .filter(step -> step.is(HandoverCause.Kind.ADMISSION))
+                        .isEmpty()) {
+            return false;
+        }
+        OfficeFinder offices = new OfficeFinder(epoch, session);
+        List<Participant> clients = person.cards().stream()
+                .flatMap(each -> new SiteCardTable(session).opener(each).stream())
+                .filter(provider -> !offices.officesOf(provider, List.of(party)).isEmpty())
+                .toList();
+        return !clients.isEmpty() && clients.stream().allMatch(this::isExcluded);
+    }
+
+    private boolean isExcluded(Participant provider) {
+        return CardRestrictions.committed(session, card, now).excludes(provider.member())
+                || provider.site()
+                        .filter(site -> new SiteExclusionFinder(session, now).excludes(card, site))
+                        .isPresent();
     }
 
     private boolean wasAdmittedForAnother(OrganizationId party) {
@@ -196,7 +237,7 @@ public final class CarePartyPlanner {
                 .filter(party -> involved.stream()
                         .filter(member -> epoch.document().writes(member, Section.IDENTITY))
                         .noneMatch(provider ->
-                                person.cards().stream().anyMatch(card -> offices.isOfficeOn(card, party, provider))))
+                                person.cards().stream().anyMatch(each -> offices.isOfficeOn(each, party, provider))))
                 .filter(party -> !isNeeded(party, parties))
                 .toList();
     }

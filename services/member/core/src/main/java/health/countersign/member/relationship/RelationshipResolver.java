@@ -84,12 +84,12 @@ public final class RelationshipResolver {
                 .map(provider -> provider.equals(Participant.of(author.member())) ? author : provider);
     }
 
-    /** A host need not accept the identifiers of its own sites. */
+    /** A host and its sites need not accept each other's identifiers, so no site bills with another one's NPI. */
     private Optional<Participant> matchProvider(CardId card, List<JsonNode> named, Participant author) {
         Map<Participant, MemberProfile> known = new HashMap<>(profiles.acceptedBy(author));
         for (SiteCardTable.Row row : new SiteCardTable(session).of(card)) {
             Participant site = Participant.at(row.site());
-            boolean isOwn = author.equals(Participant.of(site.member()));
+            boolean isOwn = author.member().equals(site.member());
             known.putIfAbsent(site, isOwn ? profiles.of(site) : MemberProfile.EMPTY);
         }
         List<Site> sites = known.keySet().stream()

@@ -257,7 +257,7 @@ public record CardJsonRenderer(LocalMember self, ProposalStatusRenderer proposal
                         .forEach(site -> addSite(body, session, site));
     }
 
-    /** Adds a site's id and name to an object's list {@code sites}. */
+    /** Adds a site's id and name to the list of sites in a JSON object. */
     static void addSite(ObjectNode node, SqlSession session, SiteId site) {
         node.withArrayProperty("sites")
                 .addObject()

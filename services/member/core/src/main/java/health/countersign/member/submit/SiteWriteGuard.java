@@ -4,6 +4,7 @@ import health.countersign.domain.CardId;
 import health.countersign.domain.Header;
 import health.countersign.domain.Section;
 import health.countersign.domain.SiteId;
+import health.countersign.member.billing.ContinuedEntryFinder;
 import health.countersign.member.card.RestrictedEntryAccess;
 import health.countersign.platform.http.Problems;
 import health.countersign.rules.resource.SecurityLabels;
@@ -52,12 +53,10 @@ record SiteWriteGuard(SqlSession session, SiteId site, Instant now) {
         if (new SiteCardTable(session).find(site, card).isEmpty()) {
             throw Problems.notFound();
         }
-        new LockedCardFinder(session, site.host(), now).ofSite(site, card).ifPresent(cause -> {
-            throw SubmissionRestrictionGuard.violated(
-                    cause == LockedCardFinder.Cause.EXCLUDED
-                            ? "The patient has excluded this site. She can end the exclusion at another provider."
-                            : "This site has been removed from the card. Register the patient again.");
-        });
+        // Like a former party, a site still records the money for its earlier claims.
+        if (!submission.entries().stream().map(Content.Entry::type).allMatch(ContinuedEntryFinder::isPayment)) {
+            requireUnlocked(card);
+        }
         if (submission.section().holdsClaims()
                 && foreignVersions(submission).findAny().isPresent()) {
             throw Problems.forbidden("An entry has the type and id of an entry of another provider or payer. To add a"
@@ -69,6 +68,15 @@ record SiteWriteGuard(SqlSession session, SiteId site, Instant now) {
                 .anyMatch(header -> isLabeled || header.audience().isPresent())) {
             throw SubmissionRestrictionGuard.foreignEntry();
         }
+    }
+
+    private void requireUnlocked(CardId card) {
+        new LockedCardFinder(session, site.host(), now).ofSite(site, card).ifPresent(cause -> {
+            throw SubmissionRestrictionGuard.violated(
+                    cause == LockedCardFinder.Cause.EXCLUDED
+                            ? "The patient has excluded this site. She can end the exclusion at another provider."
+                            : "This site has been removed from the card. Register the patient again.");
+        });
     }
 
     /** Returns the headers of the current and pending versions of a submission's entries that others own. */
