@@ -261,6 +261,13 @@ class SiteClaimsIT extends SiteBillingTestBase {
     }
 
     @Test
+    void officeDoesNotBillForItsOwnSiteWithTheNpiOfAnother() {
+        assertThat(expect(422, send(OFFICE, "POST /fhir/Claim", claim(card, npiOf(EAST), unbilled, 400)))
+                        .bodyAsString())
+                .contains("provider-unknown");
+    }
+
+    @Test
     void admittedOfficeFollowsEarlierChangesAndLeavesWithItsExcludedSiteWhichStillSettles() {
         Person shared = Person.next();
         Registration first = register(SOUTH, shared);

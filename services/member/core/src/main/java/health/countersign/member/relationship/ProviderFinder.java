@@ -12,6 +12,7 @@ import health.countersign.fhir.value.FoundReference;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.ledger.CardTable;
 import health.countersign.store.ledger.SiteCardTable;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -21,23 +22,35 @@ import java.util.stream.Stream;
 public record ProviderFinder(Epoch epoch, SqlSession session, RelationshipResolver resolver, CardId card) {
     /**
      * Returns the member or site that the entry names, or else the one that has recorded the billed visit. A practice
-     * that names neither bills for itself. Returns empty if several providers may have recorded the visit.
+     * that names neither bills for itself. Returns empty if several providers may have recorded the visit, or if an
+     * office has named another site.
      *
      * @param cited looks up the header of the cited version of a visit
      */
     public Optional<Participant> find(
             JsonNode entry, Participant author, Function<FhirReference, Optional<Header>> cited) {
-        return resolver.namedProvider(card, entry, author).or(() -> {
-            Set<Participant> recorders = recordersOfVisit(entry, cited);
-            Optional<Participant> served =
-                    MemberMatcher.only(recorders.stream().filter(recorder -> resolver.billsFor(author, recorder)));
-            if (served.isPresent() || treatsPatients(author.member())) {
-                return served.or(() -> Optional.of(author));
-            }
-            return recorders.isEmpty()
-                    ? onlyClientOf(author).or(() -> Optional.of(author))
-                    : MemberMatcher.only(recorders.stream());
-        });
+        return resolver.namedProvider(card, entry, author)
+                .or(() -> infer(entry, author, cited)
+                        .filter(provider -> treatsPatients(author.member()) || !contradicts(entry, provider)));
+    }
+
+    /** An NPI that an office has not accepted selects no site, but rules out that the entry belongs to another one. */
+    private boolean contradicts(JsonNode entry, Participant provider) {
+        List<Participant> named = resolver.sitesClaiming(card, entry);
+        return !named.isEmpty() && !named.contains(provider);
+    }
+
+    private Optional<Participant> infer(
+            JsonNode entry, Participant author, Function<FhirReference, Optional<Header>> cited) {
+        Set<Participant> recorders = recordersOfVisit(entry, cited);
+        Optional<Participant> served =
+                MemberMatcher.only(recorders.stream().filter(recorder -> resolver.billsFor(author, recorder)));
+        if (served.isPresent() || treatsPatients(author.member())) {
+            return served.or(() -> Optional.of(author));
+        }
+        return recorders.isEmpty()
+                ? onlyClientOf(author).or(() -> Optional.of(author))
+                : MemberMatcher.only(recorders.stream());
     }
 
     private Set<Participant> recordersOfVisit(JsonNode entry, Function<FhirReference, Optional<Header>> cited) {

@@ -76,12 +76,27 @@ public final class RelationshipResolver {
      * that names its host means itself.
      */
     public Optional<Participant> namedProvider(CardId card, JsonNode entry, Participant author) {
+        return providerElement(card, entry)
+                .flatMap(named -> matchProvider(card, named, author))
+                .map(provider -> provider.equals(Participant.of(author.member())) ? author : provider);
+    }
+
+    /** Returns the card's sites that an entry names according to their own, possibly unaccepted, profiles. */
+    List<Participant> sitesClaiming(CardId card, JsonNode entry) {
+        return new SiteCardTable(session)
+                .of(card).stream()
+                        .map(row -> Participant.at(row.site()))
+                        .filter(site -> providerElement(card, entry)
+                                .flatMap(named -> matchProvider(card, named, site))
+                                .equals(Optional.of(site)))
+                        .toList();
+    }
+
+    private Optional<List<JsonNode>> providerElement(CardId card, JsonNode entry) {
         return PROVIDER_ELEMENTS.stream()
                 .filter(entry::has)
                 .findFirst()
-                .map(element -> new ReferenceLoader(resources, card).withOrganization(entry, entry.get(element)))
-                .flatMap(named -> matchProvider(card, named, author))
-                .map(provider -> provider.equals(Participant.of(author.member())) ? author : provider);
+                .map(element -> new ReferenceLoader(resources, card).withOrganization(entry, entry.get(element)));
     }
 
     /** A host and its sites need not accept each other's identifiers, so no site bills with another one's NPI. */

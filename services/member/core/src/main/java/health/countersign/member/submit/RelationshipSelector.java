@@ -204,8 +204,9 @@ final class RelationshipSelector {
     private Sides ofNew(CardEntry entry) {
         Participant provider = new ProviderFinder(epoch, context.session(), resolver, submission.card())
                 .find(entry.resource(), author, context::citedHeader)
-                .orElseThrow(() -> providerUnknown("Several organizations have written the visit of " + entry.name()
-                        + ". Name the provider in 'provider', by its member id or by an NPI in its profile."));
+                .orElseThrow(() -> providerUnknown("The provider of " + entry.name()
+                        + " is uncertain, because its visit has several authors, or it names another site. Name the"
+                        + " provider in 'provider', by its member id or by an NPI that your profile accepts."));
         if (ContinuedEntryFinder.isResult(entry.type())) {
             if (provider.equals(author)
                     && new PayerAudience(epoch).readsOnlyOwnClaims(self.id())
