@@ -224,6 +224,8 @@ class SiteGatewayIT {
             assertThat(call(SOUTH, gateway(SOUTH, path + "/$events"), "").body())
                     .contains("99.9")
                     .doesNotContain("88.8", "\"error\"");
+            assertThat(call(SOUTH, gateway(SOUTH, "/fhir/Subscription"), "").body())
+                    .contains(gateway(SOUTH, path).toString());
             assertThat(call(EAST, gateway(EAST, path), "").statusCode()).isEqualTo(404);
             for (Participant other : List.of(EAST, HOST)) {
                 assertThat(call(other, gateway(SOUTH, path), "").statusCode()).isEqualTo(403);

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 /**
  * Builds the response to one search, {@code $status} or {@code $events} request.
  *
- * @param base the public base URL of the FHIR API
+ * @param base the base URL at which the caller manages subscriptions
  */
 record SubscriptionQueries(FollowerContext context, RoutingContext request, String base) {
     private static final long MAX_PAGE_SIZE = 100;

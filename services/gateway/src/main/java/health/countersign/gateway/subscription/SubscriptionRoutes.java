@@ -16,6 +16,7 @@ import health.countersign.platform.http.SubscriptionAccess;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpMethod;
+import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.Route;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
@@ -145,7 +146,11 @@ public record SubscriptionRoutes(
     }
 
     private SubscriptionQueries queries(RoutingContext request) {
-        return new SubscriptionQueries(context, request, base(request));
+        HttpServerRequest http = request.request();
+        return new SubscriptionQueries(
+                context,
+                request,
+                context.site().isPresent() ? http.scheme() + "://" + http.authority() + "/fhir" : base(request));
     }
 
     private String base(RoutingContext request) {

@@ -19,7 +19,7 @@ Check:
         member: {$ref: "#/components/schemas/OrganizationId"}
         office: {$ref: "#/components/schemas/OrganizationId"}
         site:
-          description: The site of this organization that alone has the NPI. Of the sites, only it finds the check.
+          description: The site of this organization that the check pays. Of the sites, only it finds the check.
           $ref: "#/components/schemas/ParticipantId"
     segments: {type: array, items: {type: string}, description: "The heading of the 835, without bank data."}
     lines:

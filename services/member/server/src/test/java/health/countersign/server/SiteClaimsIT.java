@@ -265,6 +265,11 @@ class SiteClaimsIT extends SiteBillingTestBase {
         assertThat(expect(422, send(OFFICE, "POST /fhir/Claim", claim(card, npiOf(EAST), unbilled, 400)))
                         .bodyAsString())
                 .contains("provider-unknown");
+        // West does not have the card, and the office has not accepted this NPI.
+        String unknown = npiOf(WEST).replace(NPIS.get(WEST), "1000000004");
+        assertThat(expect(422, send(OFFICE, "POST /fhir/Claim", claim(card, unknown, unbilled, 400)))
+                        .bodyAsString())
+                .contains("provider-unknown");
     }
 
     @Test
@@ -284,6 +289,17 @@ class SiteClaimsIT extends SiteBillingTestBase {
                 .contains(OFFICE)
                 .doesNotContain(RIVAL_OFFICE));
         write(EAST, copay(nameOf(claim)));
+        String invoice = "{'resourceType':'Invoice','status':'issued','subject':%s,'issuer':%s}";
+        assertThat(send(
+                                HOST,
+                                "POST /fhir/Invoice",
+                                invoice.formatted(
+                                        "{'reference':'Patient/%s'}"
+                                                .formatted(FhirIdAndSearchIndex.globalId(
+                                                        new CardId(first.card()), "Patient", first.id())),
+                                        npiOf(EAST)))
+                        .bodyAsString())
+                .contains("has excluded the site");
         expect(409, send(EAST, "POST /fhir/Claim", claim(second, npiOf(EAST), visit(SOUTH, first), 100)));
     }
 
@@ -320,17 +336,33 @@ class SiteClaimsIT extends SiteBillingTestBase {
     @Test
     void checkForSitesWithDifferentOfficesReachesOnlyTheirHost() {
         String path = "/v1/checks/" + UUID.randomUUID();
-        String check = ("{'number':'K1','date':'2026-04-20','currency':'USD','total':10,'payer':{'id':'70001'},"
-                        + "'payee':{'npi':'%s'},'lines':[{'kind':'claim','amount':10,'charge':20,'number':'C1',"
-                        + "'patient':{'family':'%s'}}]}")
-                .formatted(NPIS.get(SOUTH), person.family());
+        String check = check("K1", NPIS.get(SOUTH), person);
         succeed(send(PLAN, "PUT " + path, check));
 
         eventually(() -> text(HOST, path));
         Stream.of(OFFICE, RIVAL_OFFICE).forEach(office -> expect(404, send(office, "GET " + path, "")));
         expect(403, send(SOUTH, "GET " + path, ""));
-        assertThat(text(EAST, "/fhir/PaymentReconciliation") + text(EAST, "/v1/cards"))
-                .doesNotContain("K1");
+        Stream.of(SOUTH, EAST)
+                .forEach(site -> assertThat(text(site, "/v1/checks")).doesNotContain("K1"));
+    }
+
+    @Test
+    void checkWithTheHostsNpiReachesTheSiteWhoseClaimsItPays() {
+        Person only = Person.next();
+        Registration west = register(WEST, only);
+        awaitAt(PLAN, nameOf(write(WEST, claim(west, npiOf(WEST), visit(WEST, west), 20))));
+
+        succeed(send(PLAN, "PUT /v1/checks/" + UUID.randomUUID(), check("K2", "1457390016", only)));
+
+        eventually(() -> assertThat(text(WEST, "/v1/checks")).contains("K2"));
+        assertThat(text(SOUTH, "/v1/checks")).doesNotContain("K2");
+    }
+
+    private static String check(String number, String npi, Person patient) {
+        return ("{'number':'%s','date':'2026-04-20','currency':'USD','total':10,'payer':{'id':'70001'},"
+                        + "'payee':{'npi':'%s'},'lines':[{'kind':'claim','amount':10,'charge':20,'number':'C1',"
+                        + "'patient':{'family':'%s'}}]}")
+                .formatted(number, npi, patient.family());
     }
 
     @Test

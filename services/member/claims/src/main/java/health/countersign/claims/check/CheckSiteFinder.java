@@ -12,15 +12,17 @@ import health.countersign.store.check.StoredAssignment;
 import health.countersign.store.check.StoredLine;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.ResourceRepository;
+import health.countersign.store.ledger.SiteCardTable;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Finds the site that a check to this organization pays. The payee's NPI decides, because it is known before the
- * responses for the lines arrive. An instance serves one request, whose session must not be limited to a site.
+ * Finds the site that a check to this organization pays. The payee's NPI decides or, if it identifies no site, the
+ * claims that the lines name. An instance serves one request, whose session must not be limited to a site.
  */
 final class CheckSiteFinder {
     private final LocalMember self;
@@ -32,18 +34,48 @@ final class CheckSiteFinder {
         this.session = session;
     }
 
-    /** Returns empty if several participants have the NPI, or if a line is known to pay another one's claim. */
+    /** Returns empty if a line may pay the claim of another site or of the host. */
     Optional<SiteId> find(CheckEntry check) {
-        if (!check.parties().payee().equals(self.id())) {
+        if (!check.parties().payee().equals(self.id()) || !new SiteCardTable(session).isHost(self.id())) {
             return Optional.empty();
         }
-        List<Participant> payees = byNpi().getOrDefault(check.heading().npi(), List.of());
-        return payees.size() == 1 ? payees.getFirst().site().filter(site -> paysOnly(site, check)) : Optional.empty();
+        List<StoredLine> lines = new CheckLineTable(session).of(check.card());
+        String npi = check.heading().npi();
+        List<Participant> payees = byNpi().getOrDefault(npi, List.of());
+        return Optional.of(payees)
+                .filter(all -> all.size() == 1)
+                .flatMap(all -> all.getFirst().site())
+                .or(() -> ownerOfAll(lines, npi))
+                .filter(site -> lines.stream().allMatch(line -> mayRead(site, line, npi)));
     }
 
-    private boolean paysOnly(SiteId site, CheckEntry check) {
-        List<StoredLine> lines = new CheckLineTable(session).of(check.card());
-        return session.asSite(Optional.of(site), visible -> lines.stream().allMatch(line -> isVisible(visible, line)));
+    private Optional<SiteId> ownerOfAll(List<StoredLine> lines, String npi) {
+        List<Set<Optional<SiteId>>> owners = lines.stream()
+                .filter(line -> line.line().isClaim())
+                .map(line -> ownersOf(line, npi))
+                .distinct()
+                .toList();
+        return owners.size() == 1 && owners.getFirst().size() == 1
+                ? owners.getFirst().iterator().next()
+                : Optional.empty();
+    }
+
+    /** Until its response has arrived, a line can belong to any claim with its number and patient. */
+    private boolean mayRead(SiteId site, StoredLine line, String npi) {
+        boolean isPlaced = line.matchedCard().isPresent() || line.assignment().isPresent();
+        return isPlaced
+                ? session.asSite(Optional.of(site), visible -> isVisible(visible, line))
+                : ownersOf(line, npi).stream().allMatch(Optional.of(site)::equals);
+    }
+
+    /** Returns the sites of the claims that a line names. An empty element stands for the host itself. */
+    private Set<Optional<SiteId>> ownersOf(StoredLine line, String npi) {
+        ResourceRepository resources = new ResourceRepository(session);
+        return new ClaimBillingFinder(self, session)
+                .withNumber(line.line().details(), npi)
+                .map(claim -> new SiteCardTable(session)
+                        .ownerOf(resources.content(claim).change()))
+                .collect(Collectors.toSet());
     }
 
     private static boolean isVisible(SqlSession session, StoredLine line) {

@@ -61,14 +61,20 @@ final class ClaimBillingFinder {
                 .find("ClaimResponse", details.path("response").asText())
                 .filter(response -> resources.content(response).author().equals(self.id()))
                 .flatMap(response -> resolve(response, resources.tree(response).path("request")));
+        Stream<CurrentResourceVersion> claims = answered.isPresent()
+                ? answered.stream()
+                : withNumber(details, npi).filter(this::isForThisPayer);
+        return claims.map(this::billing).toList();
+    }
+
+    /** Returns the claims to any payer that have a line's number, and its patient or else the NPI. */
+    Stream<CurrentResourceVersion> withNumber(JsonNode details, String npi) {
         String number = details.path("number").asText();
         String family = normalize(details.at("/patient/family").asText());
-        Stream<CurrentResourceVersion> claims = answered.isPresent() || number.isBlank()
-                ? answered.stream()
+        return number.isBlank()
+                ? Stream.empty()
                 : resources.findByIdentifier(CLAIM, number).stream()
-                        .filter(claim -> family.isEmpty() ? hasNpi(claim, npi) : hasPatient(claim.card(), family))
-                        .filter(this::isForThisPayer);
-        return claims.map(this::billing).toList();
+                        .filter(claim -> family.isEmpty() ? hasNpi(claim, npi) : hasPatient(claim.card(), family));
     }
 
     /** Returns the billing of those of the latest claims that have the NPI. */

@@ -108,10 +108,13 @@ public final class CarePartyPlanner {
 
     /** Returns whether an admitted office works for some of her providers, and she has excluded them all. */
     private boolean worksOnlyForExcluded(OrganizationId party) {
-        if (epoch.document().writes(party, Section.IDENTITY)
-                || history.lastStepOf(party)
-                        .filter(step -> step.is(HandoverCause.Kind.ADMISSION))
-                        .isEmpty()) {
+        // The provider with which the office was admitted counts only once its card is linked.
+        boolean isAdmitted = history.lastStepOf(party)
+                .filter(step -> step.is(HandoverCause.Kind.ADMISSION))
+                .flatMap(step -> step.cause().flatMap(HandoverCause::card))
+                .filter(own -> person.cards().contains(own))
+                .isPresent();
+        if (!isAdmitted || epoch.document().writes(party, Section.IDENTITY)) {
             return false;
         }
         OfficeFinder offices = new OfficeFinder(epoch, session);

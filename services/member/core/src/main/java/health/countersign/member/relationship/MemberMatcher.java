@@ -107,6 +107,19 @@ record MemberMatcher(Epoch epoch, Map<Participant, MemberProfile> accepted) {
                         .map(Participant::of)));
     }
 
+    /** Returns the NPIs in a Reference and its target, unless they describe a person. */
+    static List<String> organizationNpis(List<JsonNode> party) {
+        boolean isPerson = party.stream()
+                .flatMap(part -> Stream.of("resourceType", "type").map(part::path))
+                .anyMatch(type -> type.asText().startsWith("Practitioner"));
+        return party.stream()
+                .filter(_ -> !isPerson)
+                .flatMap(MemberMatcher::identifiersOf)
+                .filter(identifier -> identifier.path("system").asText().equals("http://hl7.org/fhir/sid/us-npi"))
+                .map(identifier -> identifier.path("value").asText())
+                .toList();
+    }
+
     private boolean namesSite(JsonNode part, Site site) {
         MemberProfile profile = accepted.getOrDefault(Participant.at(site.id()), MemberProfile.EMPTY);
         return hasName(part, site.name(), profile)

@@ -37,7 +37,7 @@ public record ProviderFinder(Epoch epoch, SqlSession session, RelationshipResolv
     /** An NPI that an office has not accepted selects no site, but rules out that the entry belongs to another one. */
     private boolean contradicts(JsonNode entry, Participant provider) {
         List<Participant> named = resolver.sitesClaiming(card, entry);
-        return !named.isEmpty() && !named.contains(provider);
+        return named.isEmpty() ? resolver.namesOtherNpi(card, entry, provider) : !named.contains(provider);
     }
 
     private Optional<Participant> infer(
@@ -48,9 +48,7 @@ public record ProviderFinder(Epoch epoch, SqlSession session, RelationshipResolv
         if (served.isPresent() || treatsPatients(author.member())) {
             return served.or(() -> Optional.of(author));
         }
-        return recorders.isEmpty()
-                ? onlyClientOf(author).or(() -> Optional.of(author))
-                : MemberMatcher.only(recorders.stream());
+        return recorders.isEmpty() ? onlyClientOrSelf(author) : MemberMatcher.only(recorders.stream());
     }
 
     private Set<Participant> recordersOfVisit(JsonNode entry, Function<FhirReference, Optional<Header>> cited) {
@@ -63,14 +61,19 @@ public record ProviderFinder(Epoch epoch, SqlSession session, RelationshipResolv
                 .orElse(Set.of());
     }
 
-    /** Returns the only party or site of the card that an office bills for. */
-    private Optional<Participant> onlyClientOf(Participant office) {
-        return MemberMatcher.only(new CardTable(session)
+    /** Returns the only party or site of the card that an office bills for. Among sites, it must name one. */
+    private Optional<Participant> onlyClientOrSelf(Participant office) {
+        List<Participant> clients = new CardTable(session)
                 .expectedParties(card).stream()
                         .flatMap(parties -> epoch.members(parties).stream())
                         .filter(this::treatsPatients)
                         .flatMap(party -> new SiteCardTable(session).withSites(party, card).stream())
-                        .filter(provider -> resolver.billsFor(office, provider)));
+                        .filter(provider -> resolver.billsFor(office, provider))
+                        .toList();
+        return MemberMatcher.only(clients.stream())
+                .or(() -> Optional.of(office)
+                        .filter(_ -> clients.stream()
+                                .allMatch(client -> client.site().isEmpty())));
     }
 
     private boolean treatsPatients(OrganizationId member) {

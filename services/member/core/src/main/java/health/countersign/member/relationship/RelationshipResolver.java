@@ -21,6 +21,7 @@ import health.countersign.store.entry.CurrentResourceVersion;
 import health.countersign.store.entry.ResourceRepository;
 import health.countersign.store.entry.VersionHistoryReader;
 import health.countersign.store.ledger.SiteCardTable;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -90,6 +91,16 @@ public final class RelationshipResolver {
                                 .flatMap(named -> matchProvider(card, named, site))
                                 .equals(Optional.of(site)))
                         .toList();
+    }
+
+    /** Returns whether an entry names an organization by an NPI, and a site lists only other NPIs. */
+    boolean namesOtherNpi(CardId card, JsonNode entry, Participant provider) {
+        List<String> own = provider.site().isPresent() ? profiles.of(provider).npis() : List.of();
+        return !own.isEmpty()
+                && providerElement(card, entry)
+                        .map(MemberMatcher::organizationNpis)
+                        .filter(stated -> !stated.isEmpty() && Collections.disjoint(stated, own))
+                        .isPresent();
     }
 
     private Optional<List<JsonNode>> providerElement(CardId card, JsonNode entry) {

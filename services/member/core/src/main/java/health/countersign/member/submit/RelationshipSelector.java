@@ -27,6 +27,7 @@ import health.countersign.rules.ReviewerCardView;
 import health.countersign.rules.billing.AffectedClaimFinder;
 import health.countersign.rules.resource.SiteTag;
 import health.countersign.store.ledger.SiteCardTable;
+import health.countersign.store.ledger.SiteExclusionFinder;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -243,6 +244,11 @@ final class RelationshipSelector {
         if (!provider.site().stream()
                 .allMatch(site -> new SiteCardTable(context.session()).isAdmitted(site, submission.card()))) {
             throw providerUnknown("The site " + provider + " does not have this card. It must register the patient.");
+        }
+        if (provider.site().stream()
+                .anyMatch(site -> new SiteExclusionFinder(context.session(), now).excludes(submission.card(), site))) {
+            throw providerUnknown(
+                    "The patient has excluded the site " + provider + ", which can only settle its claims.");
         }
         sides.payer()
                 .filter(payer -> !epoch.isParty(parties, payer) && (!wasParty(payer) || restrictions.applyTo(payer)))

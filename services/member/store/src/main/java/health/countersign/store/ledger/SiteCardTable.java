@@ -49,6 +49,16 @@ public record SiteCardTable(SqlSession session) {
         return of(card).stream().filter(row -> row.site().equals(site)).findFirst();
     }
 
+    /** Returns whether one of a member's sites has or had a card. The character '0' follows '/'. */
+    public boolean isHost(OrganizationId member) {
+        return session.oneRepeated(
+                        "SELECT 1 FROM site_cards WHERE site > ? AND site < ? LIMIT 1",
+                        _ -> true,
+                        member + "/",
+                        member + "0")
+                .isPresent();
+    }
+
     public boolean isAdmitted(SiteId site, CardId card) {
         return find(site, card).filter(Row::active).isPresent();
     }
@@ -58,7 +68,9 @@ public record SiteCardTable(SqlSession session) {
      * registrations skip such a card. Otherwise the site would get the host's entries without an admission.
      */
     public boolean isHostedBy(OrganizationId member, CardId card) {
-        return session.site().isEmpty() && creatorAt(member, card).isPresent();
+        return session.site().isEmpty()
+                && isHost(member)
+                && creatorAt(member, card).isPresent();
     }
 
     private Optional<SiteId> creatorAt(OrganizationId host, CardId card) {
