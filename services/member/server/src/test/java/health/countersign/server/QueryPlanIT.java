@@ -96,6 +96,7 @@ class QueryPlanIT extends MemberApiTestBase {
             new BoundedStep("card > '00000000-' AND card < '00000001'", "(card>? AND card<?)"),
             // The first or the last row.
             new BoundedStep("SELECT MAX(ord) FROM proposals", "SEARCH proposals"),
+            new BoundedStep("FROM site_cards WHERE site > ? AND site < ? LIMIT 1", "(site>? AND site<?)"),
             new BoundedStep("WHERE appended > 0 ORDER BY ord LIMIT 1", "SCAN proposals"),
             // These two tables grow only with erasures.
             new BoundedStep("FROM erasure_history", "erasure_history"),
