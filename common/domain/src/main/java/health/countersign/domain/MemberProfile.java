@@ -39,7 +39,7 @@ public record MemberProfile(
         return aliases.stream().anyMatch(name::equalsIgnoreCase);
     }
 
-    /** Describes the first identifier that two members or sites share, or returns empty if there is none. */
+    /** Returns a message that names an identifier shared by two members or sites, or empty if all are unique. */
     public static Optional<String> findConflict(Map<?, MemberProfile> profiles) {
         Map<String, String> owners = new HashMap<>();
         Map<String, MemberProfile> byId = new TreeMap<>();
