@@ -73,7 +73,9 @@
     <errorprone.option/>
     <!-- The heap and the metaspace of test JVMs start large, because each step of growth costs a full collection. -->
     <test.heap>-Xms1g -Xmx1g</test.heap>
-    <test.jvm>${test.heap} -XX:MetaspaceSize=256m -XX:+UseSerialGC ${test.jit} ${test.access}</test.jvm>
+    <test.jvm>${test.heap} -XX:MetaspaceSize=256m -XX:+UseSerialGC ${test.jit} ${test.access} ${test.tmp}</test.jvm>
+    <!-- Test JVMs use Maven's temporary directory, which .ci/run places in memory. -->
+    <test.tmp>"-Djava.io.tmpdir=${java.io.tmpdir}"</test.tmp>
     <!-- Libraries load native code and use sun.misc.Unsafe, about which the JVM would warn. -->
     <test.access>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</test.access>
     <!--

@@ -25,7 +25,7 @@ public final class JavaCommandBuilder {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.addAll(LIBRARY_ACCESS_OPTIONS);
-        command.addAll(sharedArchiveOptions());
+        command.addAll(inheritedOptions());
         command.addAll(jvmOptions);
         command.add("-cp");
         command.add(classPath());
@@ -35,12 +35,12 @@ public final class JavaCommandBuilder {
     }
 
     /**
-     * Returns this JVM's {@code -XX:SharedArchiveFile} option, if any. A child JVM can reuse that class data archive,
-     * because it has the same class path.
+     * Returns the options of this JVM that a child shares. The class data archive fits because the class path is the
+     * same, and the temporary directory holds the reservations of ports.
      */
-    private static List<String> sharedArchiveOptions() {
+    private static List<String> inheritedOptions() {
         return ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
-                .filter(option -> option.startsWith("-XX:SharedArchiveFile="))
+                .filter(option -> option.startsWith("-XX:SharedArchiveFile=") || option.startsWith("-Djava.io.tmpdir="))
                 .toList();
     }
 
