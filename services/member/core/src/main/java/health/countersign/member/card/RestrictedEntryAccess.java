@@ -15,7 +15,6 @@ import health.countersign.store.engine.SqlSession;
 import health.countersign.store.ledger.CommittedChangeTable;
 import health.countersign.store.ledger.SiteCardTable;
 import health.countersign.store.proposal.ProposalTable;
-import health.countersign.store.proposal.StoredProposal;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.Set;
@@ -109,6 +108,6 @@ public record RestrictedEntryAccess(LocalMember self, SqlSession session) {
         return new CommittedChangeTable(session)
                 .find(change)
                 .map(committed -> committed.evidence().header())
-                .or(() -> new ProposalTable(session).find(change).map(StoredProposal::header));
+                .or(() -> new ProposalTable(session).proposal(change).map(Proposal::header));
     }
 }

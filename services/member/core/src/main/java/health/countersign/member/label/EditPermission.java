@@ -1,6 +1,7 @@
 package health.countersign.member.label;
 
 import health.countersign.domain.CardId;
+import health.countersign.domain.ChangeId;
 import health.countersign.domain.Epoch;
 import health.countersign.domain.Header;
 import health.countersign.domain.OrganizationId;
@@ -30,6 +31,9 @@ final class EditPermission {
     private final ResourceAccessPolicy updates;
     private final Map<CardId, Set<CardId>> linkedCards = new HashMap<>();
     private final Map<CardId, Boolean> writable = new HashMap<>();
+
+    /** A header lists all entries of its change, so reading it for each entry would take quadratic time. */
+    private final Map<ChangeId, Optional<OrganizationId>> authors = new HashMap<>();
 
     /** @param updates the caller's permission to update resources */
     EditPermission(LocalMember self, ResourceAccessPolicy updates) {
@@ -85,9 +89,9 @@ final class EditPermission {
 
     /** Returns the organization that wrote the latest version of an entry. */
     Optional<OrganizationId> author(EntryNode node) {
-        return node.stored
-                .flatMap(version -> RestrictedEntryAccess.findHeader(updates.session(), version.change()))
-                .map(Header::author);
+        return node.stored.flatMap(version -> authors.computeIfAbsent(
+                version.change(),
+                change -> RestrictedEntryAccess.findHeader(session(), change).map(Header::author)));
     }
 
     private boolean isOnLinkedCard(EntryNode node, Set<EntryNode> causes) {
