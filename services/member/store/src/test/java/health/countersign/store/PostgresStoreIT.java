@@ -35,13 +35,13 @@ class PostgresStoreIT extends StoreContract {
 
     @Override
     protected ReadModelDatabaseSettings settings() {
-        settings = settings == null ? postgres.fresh() : settings;
+        settings = settings == null ? postgres.migrated() : settings;
         return ReadModelDatabaseSettings.postgres(settings);
     }
 
     @Override
     protected void deleteReadModel() {
-        postgres.server().execute(PostgresTestServer.DATABASE, "DROP SCHEMA %s CASCADE;".formatted(settings.schema()));
+        postgres.execute(settings, "DROP SCHEMA %s CASCADE;".formatted(settings.schema()));
     }
 
     @Test
@@ -67,7 +67,7 @@ class PostgresStoreIT extends StoreContract {
 
     @Test
     void findsTheResourcesOfATypeByIndexIfTheStatisticsHaveOnlyObservations() {
-        String plan = postgres.server().execute(PostgresTestServer.DATABASE, """
+        String plan = postgres.execute(settings, """
                 SET search_path = %s;
                 INSERT INTO resources (ord, place, type, name, card, id, height, changed, search)
                     SELECT n / 250, n %% 250, 'Observation', n, repeat('c', 36), n, 0, 0, repeat('s', 200)
@@ -85,11 +85,10 @@ class PostgresStoreIT extends StoreContract {
     @Test
     void siteSearchesSkipTheResourcesOfOtherSites() {
         run(PostgresStoreIT::storeSites);
-        postgres.server()
-                .execute(
-                        PostgresTestServer.DATABASE,
-                        "SET search_path = %s; ANALYZE proposals, site_cards, resources, resource_keys;"
-                                .formatted(settings.schema()));
+        postgres.execute(
+                settings,
+                "SET search_path = %s; ANALYZE proposals, site_cards, resources, resource_keys;"
+                        .formatted(settings.schema()));
 
         run(session -> {
             long before = resourcesRead(session);
@@ -129,6 +128,9 @@ class PostgresStoreIT extends StoreContract {
 
     @Test
     void twoStoresInOneDatabaseAreIndependent() throws Exception {
+        database.close();
+        settings = postgres.fresh();
+        open();
         try (Database second = Database.open(ReadModelDatabaseSettings.postgres(postgres.fresh()))) {
             second.write(session -> {
                         put(session, "n-second");
@@ -185,6 +187,6 @@ class PostgresStoreIT extends StoreContract {
         database.close();
 
         String left = "SELECT name FROM %s.meta WHERE name LIKE '%%1';".formatted(settings.schema());
-        assertThat(postgres.server().execute(PostgresTestServer.DATABASE, left)).isEqualTo("n1");
+        assertThat(postgres.execute(settings, left)).isEqualTo("n1");
     }
 }

@@ -18,6 +18,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.apache.commons.io.FilenameUtils;
 import org.apache.commons.io.file.PathUtils;
 import org.apache.commons.io.function.Uncheck;
 
@@ -51,6 +52,8 @@ public final class PostgresTestServer implements AutoCloseable {
      */
     public static PostgresTestServer start() {
         Path directory = Uncheck.get(() -> Files.createTempDirectory("countersign-views-"));
+        // The server's account must reach the directory, or the data goes to another file system.
+        directory.toFile().setExecutable(true, false);
         PostgresServer server = TestPrerequisiteCheck.require(() -> PostgresServer.start(directory));
         server.createRole(SERVICE, passwordVerifier());
         server.createRole(MIGRATOR, passwordVerifier());
@@ -60,6 +63,11 @@ public final class PostgresTestServer implements AutoCloseable {
 
     public PostgresServer server() {
         return server;
+    }
+
+    /** Runs SQL statements as the superuser in the database of a store, and returns the rows. */
+    public String execute(PostgresSettings store, String sql) {
+        return server.execute(FilenameUtils.getName(store.url()), sql);
     }
 
     /** Returns the settings for a new, unused read model on this PostgreSQL server. */

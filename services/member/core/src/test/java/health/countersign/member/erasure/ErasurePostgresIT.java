@@ -20,6 +20,8 @@ import health.countersign.store.erased.ErasedCopyTable;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -29,11 +31,18 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class ErasurePostgresIT {
 
+    @AutoClose
+    private static PostgresTestServer postgres;
+
+    @BeforeAll
+    static void startPostgres() {
+        postgres = PostgresTestServer.start();
+    }
+
     @Test
     void erasesCardThatWasReadByConsent(@TempDir Path directory) throws Exception {
-        try (PostgresTestServer postgres = PostgresTestServer.start();
-                InMemoryConsortium consortium =
-                        new InMemoryConsortium(directory, id -> ReadModelDatabaseSettings.postgres(postgres.fresh()))) {
+        try (InMemoryConsortium consortium =
+                new InMemoryConsortium(directory, id -> ReadModelDatabaseSettings.postgres(postgres.migrated()))) {
             CardId card = consortium.openCard();
             Organization lab = consortium.newcomer("lab");
             consortium.amend(members -> Stream.concat(members, Stream.of(lab)));
@@ -63,9 +72,8 @@ class ErasurePostgresIT {
 
     @Test
     void formerReaderErasesItsOwnCopyAndRecoversIt(@TempDir Path directory) throws Exception {
-        try (PostgresTestServer postgres = PostgresTestServer.start();
-                InMemoryConsortium consortium =
-                        new InMemoryConsortium(directory, id -> ReadModelDatabaseSettings.postgres(postgres.fresh()))) {
+        try (InMemoryConsortium consortium =
+                new InMemoryConsortium(directory, id -> ReadModelDatabaseSettings.postgres(postgres.migrated()))) {
             MemberNode author = consortium.member("hospital-a");
             MemberNode reader = consortium.member("clinic");
             CardId card = CardId.random();

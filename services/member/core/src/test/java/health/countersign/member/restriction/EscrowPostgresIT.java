@@ -32,7 +32,7 @@ class EscrowPostgresIT extends EscrowTest {
         return new InMemoryConsortium(
                 directory,
                 id -> Set.of(B, "rebuilt").contains(id.value())
-                        ? ReadModelDatabaseSettings.postgres(postgres.fresh())
+                        ? ReadModelDatabaseSettings.postgres(postgres.migrated())
                         : assertDoesNotThrow(() -> TestStoreFactory.empty(directory.resolve(id.value()))));
     }
 }

@@ -20,6 +20,6 @@ class ProposalSignerPostgresIT extends ProposalSignerTest {
 
     @Override
     protected InMemoryConsortium newConsortium() throws Exception {
-        return new InMemoryConsortium(directory, id -> ReadModelDatabaseSettings.postgres(postgres.fresh()));
+        return new InMemoryConsortium(directory, id -> ReadModelDatabaseSettings.postgres(postgres.migrated()));
     }
 }
