@@ -20,7 +20,10 @@ public final class DefaultRuleFixture {
     }
 
     static ProposalSigner signer(LocalMember self, ParsedEntryCache resources) {
-        InstantSource now = InstantSource.fixed(InMemoryConsortium.NOW);
+        return signer(self, resources, InstantSource.fixed(InMemoryConsortium.NOW));
+    }
+
+    static ProposalSigner signer(LocalMember self, ParsedEntryCache resources, InstantSource now) {
         return new ProposalSigner(self, resources, new SecurityLabelPolicy(rules()), now, () -> Instant.EPOCH);
     }
 }

@@ -77,7 +77,6 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -181,13 +180,18 @@ public final class InMemoryConsortium implements AutoCloseable {
 
         /** Receives a proposal as if from Kafka, and returns this organization's approval or refusal. */
         public Optional<ReviewResponse> receive(ProposalSubmitted submitted) {
-            return write(session -> ProposalDelivery.deliver(reviewer, session, submitted, NOW));
+            return receive(submitted, NOW);
+        }
+
+        private Optional<ReviewResponse> receive(ProposalSubmitted submitted, Instant time) {
+            return write(session -> ProposalDelivery.deliver(reviewer, session, submitted, time));
         }
     }
 
     private final Path directory;
     private final Function<OrganizationId, ReadModelDatabaseSettings> stores;
     private final LocalConsortiumCreator founding;
+    private Instant now = NOW;
     private final FoundingResult foundingResult;
     private final Map<String, MemberNode> nodes = new HashMap<>();
     private final StaleProposalExpiryPolicy retention = new StaleProposalExpiryPolicy(Duration.ZERO);
@@ -229,8 +233,8 @@ public final class InMemoryConsortium implements AutoCloseable {
         MemberNode node = new MemberNode(
                 self,
                 Database.open(store),
-                DefaultRuleFixture.signer(self, resources),
-                new Reviewer(self, DefaultRuleFixture.rules(), resources, retention, InstantSource.fixed(NOW)));
+                DefaultRuleFixture.signer(self, resources, () -> now),
+                new Reviewer(self, DefaultRuleFixture.rules(), resources, retention, () -> now));
         node.run(session -> new EpochTable(session).begin(self.consortium().document()));
         nodes.put(id.value(), node);
         return node;
@@ -361,8 +365,13 @@ public final class InMemoryConsortium implements AutoCloseable {
     /** Delivers a proposal to all organizations, and returns their responses by organization. */
     public Map<String, ReviewResponse> deliver(ProposalSubmitted submitted) {
         Map<String, ReviewResponse> responses = new HashMap<>();
-        nodes.forEach((id, node) -> node.receive(submitted).ifPresent(response -> responses.put(id, response)));
+        nodes.forEach((id, node) -> node.receive(submitted, now).ifPresent(response -> responses.put(id, response)));
         return responses;
+    }
+
+    /** Sets the time at which all organizations sign, review and commit the following changes. */
+    public void setTime(Instant time) {
+        now = time;
     }
 
     /** Commits a change at every organization, as if it were on the ledger. */
@@ -386,7 +395,7 @@ public final class InMemoryConsortium implements AutoCloseable {
                     LedgerTransactionPosition position = new LedgerTransactionPosition(
                             node.self().lane(evidence.header().card()), seq, "ab".repeat(32), seq);
                     new ChangeApplier(node.self(), session)
-                            .apply(new CommittedChange(evidence, position, INDEX_IN_BATCH), NOW);
+                            .apply(new CommittedChange(evidence, position, INDEX_IN_BATCH), now);
                 }));
     }
 
@@ -467,15 +476,6 @@ public final class InMemoryConsortium implements AutoCloseable {
                 id,
                 "\"status\":\"" + status + "\",\"code\":{\"text\":\"x\"},\"subject\":{\"reference\":\"Patient/p1\"},"
                         + "\"effectiveDateTime\":\"2026-01-02T10:00:00Z\"");
-    }
-
-    /** Returns a change that is large enough to be compressed and to be prepared off the writer thread. */
-    public static Submission largeChange(CardId card, String idPrefix) {
-        return change(
-                card,
-                IntStream.range(0, 100)
-                        .mapToObj(i -> observation(idPrefix + i, "final"))
-                        .toArray(Content.Entry[]::new));
     }
 
     /** Returns a Consent entry with the fixed id {@code c1} that names a member as a reader of the card. */

@@ -16,6 +16,7 @@ import health.countersign.domain.Section;
 import health.countersign.member.InMemoryConsortium;
 import health.countersign.member.InMemoryConsortium.MemberNode;
 import health.countersign.member.InMemoryConsortiumTestBase;
+import health.countersign.member.LargeChangeFixture;
 import health.countersign.member.card.MandatoryRefusalReason;
 import health.countersign.platform.http.ProblemException;
 import health.countersign.store.ErasureTable;
@@ -92,7 +93,7 @@ class ErasureTest extends InMemoryConsortiumTestBase {
 
     @Test
     void erasureLeavesNoTraceOfCompressedEntries() throws Exception {
-        consortium.write(AUTHOR, InMemoryConsortium.largeChange(card, MARKER));
+        consortium.write(AUTHOR, LargeChangeFixture.largeChange(card, MARKER));
         byte[] compressed = consortium
                 .member("clinic")
                 .read(session -> session.one(

@@ -1,6 +1,6 @@
 package health.countersign.member.identity;
 
-import static health.countersign.member.InMemoryConsortium.largeChange;
+import static health.countersign.member.LargeChangeFixture.largeChange;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;

@@ -2,7 +2,7 @@ package health.countersign.member.restriction;
 
 import static health.countersign.member.InMemoryConsortium.change;
 import static health.countersign.member.InMemoryConsortium.consent;
-import static health.countersign.member.InMemoryConsortium.largeChange;
+import static health.countersign.member.LargeChangeFixture.largeChange;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import health.countersign.domain.Bytes;

@@ -1,8 +1,8 @@
 package health.countersign.member.reviewer;
 
 import static health.countersign.member.InMemoryConsortium.change;
-import static health.countersign.member.InMemoryConsortium.largeChange;
 import static health.countersign.member.InMemoryConsortium.observation;
+import static health.countersign.member.LargeChangeFixture.largeChange;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
