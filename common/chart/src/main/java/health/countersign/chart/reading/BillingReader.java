@@ -18,11 +18,13 @@ import static health.countersign.fhir.value.FhirJson.many;
 import static health.countersign.fhir.value.FhirJson.text;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import health.countersign.accounts.claim.ClaimResponseReader;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -30,6 +32,9 @@ import java.util.stream.Stream;
 /** Reads claims, claim responses and payments. The state of a claim and the amount paid come from its account. */
 final class BillingReader {
     private static final Pattern BARE_REASON_CODE = Pattern.compile("[A-Z]{0,2}\\d+");
+
+    private static final Pattern X12_REASONS = Pattern.compile("adjustment-?reason", Pattern.CASE_INSENSITIVE);
+    private static final Set<String> ADJUSTMENT_GROUPS = Set.of("CO", "PR", "OA", "PI");
 
     private static final String CARIN = "http://hl7.org/fhir/us/carin-bb/CodeSystem/C4BBAdjudication";
 
@@ -68,11 +73,11 @@ final class BillingReader {
     /** Reads a ClaimResponse or an ExplanationOfBenefit. */
     static Findings readResponse(JsonNode response) {
         List<JsonNode> items = concat(many(response, "item"), many(response, "addItem"));
-        List<JsonNode> reasons = new ArrayList<>();
-        concat(List.of(response), items).forEach(element -> collectReasons(element, reasons));
-        reasons.addAll(flatten(many(response, "error"), "code"));
-        reasons.add(at(response, "payment", "adjustmentReason"));
-        List<String> details = new ArrayList<>(texts(reasons, BillingReader::formatReason));
+        List<String> details = new ArrayList<>();
+        details.add(when(new ClaimResponseReader(response).isReversal(), Phrase.REVERSAL.text()));
+        concat(List.of(response), items).forEach(element -> collectReasons(element, details));
+        details.addAll(texts(flatten(many(response, "error"), "code"), code -> formatReason(code, "")));
+        details.add(formatReason(at(response, "payment", "adjustmentReason"), ""));
         details.add(text(response, "disposition"));
         details.addAll(texts(many(response, "processNote"), note -> text(note, "text")));
         details.add(formatShares(response));
@@ -105,14 +110,35 @@ final class BillingReader {
         return when(!use.equals("claim"), Terms.CLAIM_USES.termOrCode(use));
     }
 
-    private static void collectReasons(JsonNode element, List<JsonNode> reasons) {
-        reasons.addAll(flatten(many(element, "adjudication"), "reason"));
+    private static void collectReasons(JsonNode element, List<String> reasons) {
+        for (JsonNode adjudication : many(element, "adjudication")) {
+            String group = formatGroup(adjudication.path("category"));
+            reasons.addAll(texts(many(adjudication, "reason"), reason -> formatReason(reason, group)));
+        }
         concat(many(element, "detail"), many(element, "subDetail")).forEach(part -> collectReasons(part, reasons));
     }
 
-    private static String formatReason(JsonNode concept) {
+    private static String formatGroup(JsonNode category) {
+        return many(category, "coding").stream()
+                .map(coding -> text(coding, "code"))
+                .filter(ADJUSTMENT_GROUPS::contains)
+                .findFirst()
+                .orElse("");
+    }
+
+    /** Describes a reason that has only a code. A payer's own code can look like one of X12, but has no X12 group. */
+    private static String formatReason(JsonNode concept, String group) {
         String reason = formatConcept(concept);
-        return BARE_REASON_CODE.matcher(reason).matches() ? Phrase.REASON_CODE.with(reason) : reason;
+        if (!BARE_REASON_CODE.matcher(reason).matches()) {
+            return reason;
+        }
+        boolean isX12 = !group.isEmpty()
+                || many(concept, "coding").stream()
+                        .anyMatch(coding -> text(coding, "code").equals(reason)
+                                && X12_REASONS.matcher(text(coding, "system")).find());
+        String description = when(isX12, Terms.ADJUSTMENT_REASONS.find(reason));
+        String codes = join(" ", group, reason);
+        return description.isEmpty() ? Phrase.REASON_CODE.with(codes) : description + " (" + codes + ")";
     }
 
     /** Formats the amounts that the payer has paid, and the amount that is left to the member. */

@@ -115,6 +115,7 @@ public enum Phrase {
     BENEFIT,
     PAYMENT,
     REASON_CODE,
+    REVERSAL,
     ONE_MORE_ITEM,
     MORE_ITEMS,
 

@@ -20,6 +20,7 @@ enum Terms {
     ENCOUNTER_CLASSES("encounterClasses"),
     CLAIM_USES("claimUses"),
     POSTING_TYPES("postingTypes"),
+    ADJUSTMENT_REASONS("adjustmentReasons"),
     CODES("codes"),
     TYPES("types"),
     ELEMENTS("elements");

@@ -1,6 +1,7 @@
 package health.countersign.fhir.value;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.NumericNode;
 import java.math.BigDecimal;
 import java.util.Optional;
 
@@ -20,7 +21,7 @@ public record Money(BigDecimal value, String currency) {
      */
     public static Optional<BigDecimal> number(JsonNode node) {
         return Optional.of(node)
-                .filter(JsonNode::isNumber)
+                .filter(value -> value instanceof NumericNode number && !number.isNaN())
                 .map(JsonNode::decimalValue)
                 .filter(value -> value.precision() <= MAX_DIGITS && Math.abs(value.scale()) <= MAX_DIGITS);
     }
