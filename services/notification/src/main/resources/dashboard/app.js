@@ -253,7 +253,7 @@ function records(services, caller) {
 async function begin() {
   try {
     const settings = await (await fetch('settings.json')).json();
-    access = new Access(settings.signIn, signInAgain);
+    access = new Access(settings.signIn, signInAgain, { isDisplay: true });
     if (!await signedIn()) return;
     const server = new Server(access);
     const tree = await server.ask('v1/consortium');
@@ -292,7 +292,11 @@ byId('access-form').addEventListener('submit', (event) => {
   if (page) page.stream.connect();
   else begin();
 });
-byId('access-sign-in').addEventListener('click', () => access.signIn());
+// A reload signs in with the current settings. The provider's address may have changed since the page was loaded.
+byId('access-sign-in').addEventListener('click', () => {
+  access.discardToken();
+  location.reload();
+});
 byId('sign-out').addEventListener('click', () => access?.signOut());
 byId('access-sign-out').addEventListener('click', () => access.signOut());
 addEventListener('hashchange', () => { if (location.hash.includes('token=')) location.reload(); });

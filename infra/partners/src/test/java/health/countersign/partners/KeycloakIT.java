@@ -9,6 +9,7 @@ import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
 import health.countersign.domain.OrganizationId;
+import health.countersign.platform.RunningService;
 import health.countersign.platform.auth.OutboundTokenProvider;
 import health.countersign.platform.auth.PeerServiceCallSettings;
 import health.countersign.platform.http.Chromium;
@@ -139,6 +140,39 @@ class KeycloakIT {
     }
 
     @Test
+    void dashboardRenewsTheSignInOfAViewerUntilSheSignsOut(ProxiedConsortiumFixture organizations) throws IOException {
+        realm.addUser("operator", "cards:read");
+        ObjectNode issuer = (ObjectNode) documentedIssuer();
+        issuer.withObject("/keycloak/smart").put("page-client", "countersign-dashboard");
+        RunningService dashboard = organizations.startNotification(settings -> settings.withObject("/auth")
+                .put("audience", HOSPITAL)
+                .withObject("/issuers")
+                .setAll(issuer));
+        try (Page page = chromium.page(Chromium.WIDE)) {
+            realm.addPageClient("countersign-dashboard", organizations.notificationUrl(), "/");
+            page.clock().install();
+            assertThat(signIn(page, organizations.notificationUrl(), "operator").locator("#state-text"))
+                    .hasText("live");
+
+            for (int step = 0; step < 3; step++) {
+                page.waitForResponse(
+                        response -> response.url().endsWith("/token") && response.ok(),
+                        () -> page.clock().fastForward("10:00"));
+                assertThat(page.locator("#state-text")).hasText("live");
+            }
+            assertThat(sessionsOf("operator")).hasSize(1);
+
+            page.locator("#sign-out").click();
+            assertThat(page.getByRole(AriaRole.DIALOG)).containsText("You are signed out");
+            assertThat(sessionsOf("operator")).isEmpty();
+            page.locator("#access-sign-in").click();
+            assertThat(page.locator("#username")).isEmpty();
+        } finally {
+            dashboard.stop().await();
+        }
+    }
+
+    @Test
     void outboundTokenNeedsTheRoleAndTheAudienceScope() {
         realm.addAudienceScope();
         realm.addServiceClient("gateway", "cards:read");
@@ -164,7 +198,11 @@ class KeycloakIT {
     }
 
     private static Page signIn(Page page, String user) {
-        page.navigate(service + "/record/");
+        return signIn(page, service + "/record/", user);
+    }
+
+    private static Page signIn(Page page, String address, String user) {
+        page.navigate(address);
         page.fill("#username", user);
         page.fill("#password", KeycloakRealm.SECRET);
         page.click("#kc-login");

@@ -48,12 +48,17 @@ final class KeycloakRealm {
      * Adds the OAuth client of the patient record web page (Keycloak steps 4 to 6 in docs/authentication/guide.md).
      */
     void addPageClient(String origin) {
-        String page = origin + "/record/";
+        addPageClient("countersign-records", origin, "/record/");
+    }
+
+    /** Adds the OAuth client of a web page. */
+    void addPageClient(String client, String origin, String path) {
+        String page = origin + path;
         addClient(json("""
-                {clientId: 'countersign-records', publicClient: true, directAccessGrantsEnabled: false,
+                {clientId: ?, publicClient: true, directAccessGrantsEnabled: false,
                  redirectUris: [?], webOrigins: [?], attributes: {'post.logout.redirect.uris': ?},
                  protocolMappers: [?]}
-                """, page, origin, page, audienceMapper()), SCOPES);
+                """, client, page, origin, page, audienceMapper()), SCOPES);
     }
 
     /** Adds the client of a service that calls hospital-a, and gives these roles to its service account. */

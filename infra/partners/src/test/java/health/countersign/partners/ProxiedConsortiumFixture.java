@@ -36,6 +36,7 @@ import health.countersign.validator.ValidatorSettings;
 import health.countersign.validator.ValidatorVerticle;
 import io.vertx.core.Vertx;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -138,7 +139,20 @@ final class ProxiedConsortiumFixture implements AutoCloseable {
 
     /** Starts the notification service of hospital-a, and allows its webhooks to call addresses on this machine. */
     RunningService startNotification() {
-        Path file = folders.get("hospital-a").settings(ProgramKind.NOTIFICATION);
+        return startNotification(_ -> {});
+    }
+
+    /** Starts the notification service with a copy of its settings that {@code edit} has changed. */
+    RunningService startNotification(Consumer<ObjectNode> edit) {
+        Path original = folders.get("hospital-a").settings(ProgramKind.NOTIFICATION);
+        Path file = original.resolveSibling("edited-" + original.getFileName());
+        try {
+            ObjectNode tree = (ObjectNode) YAML.readTree(original.toFile());
+            edit.accept(tree);
+            YAML.writeValue(file.toFile(), tree);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
         Map<String, String> environment = Map.of("COUNTERSIGN_WEBHOOKS_NETWORKS", "127.0.0.1");
         NotificationSettings settings = Settings.read(NotificationSettings.class, Optional.of(file), environment);
         notificationPort = settings.http().port();

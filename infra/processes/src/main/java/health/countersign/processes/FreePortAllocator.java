@@ -26,6 +26,7 @@ public final class FreePortAllocator {
     private static final int ATTEMPTS = 10_000;
 
     private static final Set<Integer> TRIED = new HashSet<>();
+    private static final Set<Integer> RESERVED = new HashSet<>();
 
     /**
      * The lock file that processes share to reserve ports. A process reserves port n by locking byte n of the file, and
@@ -56,6 +57,19 @@ public final class FreePortAllocator {
         return ports;
     }
 
+    /**
+     * Takes a port that {@link #take} returned earlier, usually in a process that has ended.
+     *
+     * @return false if the port is in use, is reserved by another program, or is not in the range of this class
+     */
+    public static synchronized boolean takeAgain(int port) {
+        if (port < FIRST || port >= END) {
+            return false;
+        }
+        TRIED.add(port);
+        return (RESERVED.contains(port) || reserve(port)) && isFree(port);
+    }
+
     private static Optional<FileChannel> reservations() {
         Path file =
                 Path.of(System.getProperty("java.io.tmpdir"), "countersign-ports-" + System.getProperty("user.name"));
@@ -72,7 +86,7 @@ public final class FreePortAllocator {
 
     private static boolean reserve(int port) {
         try {
-            return RESERVATIONS.isEmpty() || RESERVATIONS.get().tryLock(port, 1, false) != null;
+            return RESERVATIONS.isEmpty() || (RESERVATIONS.get().tryLock(port, 1, false) != null && RESERVED.add(port));
         } catch (IOException locksUnsupported) {
             return true;
         }

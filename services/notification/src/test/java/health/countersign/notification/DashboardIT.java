@@ -206,6 +206,29 @@ class DashboardIT {
     }
 
     @Test
+    void viewerStaysSignedInUntilThePageIsHidden() {
+        Page page = chromium.page(WIDTH);
+        page.clock().install();
+        page.navigate("http://127.0.0.1:" + fixture.port() + "/#token=" + fixture.token(TestMembers.RIVERSIDE));
+        assertThat(page.locator("#state-text")).hasText("live");
+        Object sessionOfRecordPages = page.evaluate("localStorage['countersign.session']");
+
+        for (int step = 0; step < 3; step++) {
+            page.clock().fastForward("10:00");
+        }
+        page.locator("#members").click();
+        assertThat(page.locator(".members li").first()).isVisible();
+        Assertions.assertThat(page.evaluate("localStorage['countersign.session']"))
+                .isEqualTo(sessionOfRecordPages);
+
+        page.evaluate("Object.defineProperty(document, 'hidden', { value: true }).title");
+        page.clock().fastForward("10:00");
+        page.clock().fastForward("05:05");
+        assertThat(page.getByRole(AriaRole.DIALOG)).containsText("because of inactivity");
+        page.close();
+    }
+
+    @Test
     void reportsDisconnectAndResumesFromCursor() {
         Page page = open("#token=" + fixture.token(TestMembers.RIVERSIDE));
         assertThat(page.locator("#state-text")).hasText("live");

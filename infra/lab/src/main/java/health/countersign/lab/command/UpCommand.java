@@ -19,6 +19,7 @@ import health.countersign.lab.local.LocalConsortiumSettings;
 import health.countersign.lab.local.LocalGatewayRunner;
 import health.countersign.lab.local.LocalPorts;
 import health.countersign.lab.local.LocalPostgresServer;
+import health.countersign.lab.local.PortFile;
 import health.countersign.lab.samples.SampleLoader;
 import health.countersign.lab.samples.SampleNetwork;
 import health.countersign.lab.samples.SampleProgressFile;
@@ -31,6 +32,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.ToIntFunction;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -100,7 +102,9 @@ public final class UpCommand extends ConsoleCommand {
                     + ").")
     private int ledgerPort = LocalPorts.LEDGER;
 
-    @Option(names = "--free-ports", description = "Use any free ports instead of the configured ones.")
+    @Option(
+            names = "--free-ports",
+            description = "Use any free ports instead of the configured ones, and the same ones after a restart.")
     private boolean freePorts;
 
     @Option(
@@ -206,16 +210,20 @@ public final class UpCommand extends ConsoleCommand {
             new LocalPostgresServer(files).enable();
         }
         long startNanos = System.nanoTime();
-        LocalGatewayRunner gateways = gateways(files);
+        LocalPorts ports = ports(files);
+        LocalGatewayRunner gateways = gateways(files, ports);
         LocalConsortiumSettings settings =
-                new LocalConsortiumSettings(files, ports(), founders).withSmartClients(smart.clients());
+                new LocalConsortiumSettings(files, ports, founders).withSmartClients(smart.clients());
         try (LocalConsortium local = LocalConsortium.start(settings, startProgress(console));
                 gateways) {
             FeatureEnabler.apply(files, console::note);
             gateways.start(withGateway);
             loadSamples(console, files, local.addresses(), gateways);
             try (StartPageServer startPage = StartPageServer.start(
-                    local, StartupBanner.mainOrganization(local.addresses()), SampleProgressFile.read(files))) {
+                    local,
+                    StartupBanner.mainOrganization(local.addresses()),
+                    SampleProgressFile.read(files),
+                    ports.automatic().applyAsInt("start-page"))) {
                 announce(console, startPage.link(), files);
                 console.line(LocalConsortiumStarter.upLine(startNanos, files));
                 StartupBanner.lines(local, console.isTerminal()).forEach(console::line);
@@ -265,12 +273,13 @@ public final class UpCommand extends ConsoleCommand {
         ConsortiumDirectoryLayout files = cluster == null ? directory.files() : clusterFiles();
         LogConfigurator.logTo(files.log(), parent.verbose());
         long startNanos = System.nanoTime();
+        LocalPorts ports = ports(files);
         try (MultiProcessLauncher programs = new MultiProcessLauncher(console, files, replicaCounts());
-                LocalGatewayRunner gateways = gateways(files)) {
+                LocalGatewayRunner gateways = gateways(files, ports)) {
             if (cluster == null) {
-                programs.start(founders, ports());
+                programs.start(founders, ports);
             } else {
-                programs.start(InfrastructureClusterCommand.find(cluster), founders, ports());
+                programs.start(InfrastructureClusterCommand.find(cluster), founders, ports);
             }
             FeatureEnabler.apply(files, console::note);
             gateways.start(withGateway);
@@ -313,9 +322,12 @@ public final class UpCommand extends ConsoleCommand {
         return new ConsortiumDirectoryLayout(cluster.resolve("consortium"));
     }
 
-    private LocalGatewayRunner gateways(ConsortiumDirectoryLayout files) {
+    private LocalGatewayRunner gateways(ConsortiumDirectoryLayout files, LocalPorts ports) {
         return new LocalGatewayRunner(
-                files, !freePorts && port == LocalPorts.DASHBOARD, Optional.ofNullable(gatewaySettings));
+                files,
+                !freePorts && port == LocalPorts.DASHBOARD,
+                ports.automatic(),
+                Optional.ofNullable(gatewaySettings));
     }
 
     private ReplicaCounts replicaCounts() {
@@ -326,10 +338,13 @@ public final class UpCommand extends ConsoleCommand {
         }
     }
 
-    private LocalPorts ports() {
+    private LocalPorts ports(ConsortiumDirectoryLayout files) {
+        ToIntFunction<String> automatic = new PortFile(files)::portOf;
         if (freePorts) {
-            return LocalPorts.free();
+            return new LocalPorts(0, 0, 0, automatic);
         }
-        return cluster == null ? new LocalPorts(port, kafkaPort, ledgerPort) : new LocalPorts(port, 0, 0);
+        return cluster == null
+                ? new LocalPorts(port, kafkaPort, ledgerPort, automatic)
+                : new LocalPorts(port, 0, 0, automatic);
     }
 }

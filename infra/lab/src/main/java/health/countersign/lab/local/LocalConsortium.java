@@ -19,7 +19,6 @@ import health.countersign.embedded.broker.BrokerSettings;
 import health.countersign.embedded.broker.EmbeddedBroker;
 import health.countersign.embedded.ledger.EmbeddedLedgerNode;
 import health.countersign.embedded.ledger.LedgerSettings;
-import health.countersign.lab.signin.SmartClients;
 import health.countersign.ledger.BigchainDbLedger;
 import health.countersign.ledger.BigchainDbSettings;
 import health.countersign.ledger.Ed25519;
@@ -98,7 +97,7 @@ public final class LocalConsortium implements AutoCloseable {
 
         InfrastructureEndpoints infrastructureEndpoints = startDatabases(folder, kafka, ledger);
         ProgramPorts servicePorts = ports.services();
-        identityProvider = startIdentityProvider(vertx, settings.smartClients());
+        startIdentityProvider(vertx, settings, folder.addresses(infrastructureEndpoints, servicePorts));
         LocalSignInSettings signIn = new LocalSignInSettings(
                 identityProvider.address(), settings.smartClients().capabilities());
         organizations = folder.organizations().stream()
@@ -109,7 +108,6 @@ public final class LocalConsortium implements AutoCloseable {
         services.createAll(vertx, organizations, settings.validator()).forEach(deployments::deploy);
         deployments.await();
         addresses = folder.writeAddresses(infrastructureEndpoints, servicePorts);
-        identityProvider.registerPages(addresses.services(), addresses.notification());
     }
 
     /** Starts PostgreSQL if the consortium uses it, and returns the endpoints of all infrastructure. */
@@ -132,16 +130,20 @@ public final class LocalConsortium implements AutoCloseable {
         return new BigchainDbSettings.Node(node.uri(), node.eventsUri());
     }
 
-    private LocalIdentityProvider startIdentityProvider(Vertx vertx, SmartClients clients) throws Exception {
-        return lifecycleStack.start(
+    /** An open page renews its token as soon as its service responds, so the provider must know the pages by then. */
+    private void startIdentityProvider(Vertx vertx, LocalConsortiumSettings settings, ProgramAddresses pages)
+            throws Exception {
+        identityProvider = lifecycleStack.start(
                 "sign-in",
                 () -> LocalIdentityProvider.start(
                                 vertx,
                                 LocalKeyTokenIssuer.of(files),
                                 RandomSecretFile.loadOrCreate(files.signInKey()),
-                                clients)
+                                settings.smartClients(),
+                                settings.ports().automatic().applyAsInt("sign-in"))
                         .await(),
                 running -> running.stop().await());
+        identityProvider.registerPages(pages.services(), pages.notification());
     }
 
     private Void openLanes(Vertx vertx, BigchainDbSettings.Node address) throws Exception {

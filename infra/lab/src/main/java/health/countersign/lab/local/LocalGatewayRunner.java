@@ -38,6 +38,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -50,19 +51,31 @@ public final class LocalGatewayRunner implements AutoCloseable {
 
     private final ConsortiumDirectoryLayout files;
     private final boolean useDefaultPorts;
+    private final ToIntFunction<String> automaticPorts;
     private final JsonNode overrides;
     private final Map<Participant, GatewayVerticle> running = new LinkedHashMap<>();
     private Vertx vertx;
+
+    /** Creates an instance whose automatically chosen ports last for one start. */
+    public LocalGatewayRunner(ConsortiumDirectoryLayout files, boolean useDefaultPorts, Optional<Path> settings) {
+        this(files, useDefaultPorts, _ -> 0, settings);
+    }
 
     /**
      * Creates the instance without starting any gateway. The gateways share this process, so the {@code network}
      * settings of the file apply to the whole process from now on.
      *
-     * @param useDefaultPorts whether to use the default ports where they are free; otherwise any free ports are used
+     * @param useDefaultPorts whether to use the default ports where they are free
+     * @param automaticPorts returns the port for the name of a server that does not get its default port
      * @param settings a file of settings that override the defaults of each gateway
      */
-    public LocalGatewayRunner(ConsortiumDirectoryLayout files, boolean useDefaultPorts, Optional<Path> settings) {
+    public LocalGatewayRunner(
+            ConsortiumDirectoryLayout files,
+            boolean useDefaultPorts,
+            ToIntFunction<String> automaticPorts,
+            Optional<Path> settings) {
         this.files = files;
+        this.automaticPorts = automaticPorts;
         this.useDefaultPorts = useDefaultPorts;
         this.overrides = settings.map(LocalGatewayRunner::read).orElseGet(YAML::createObjectNode);
         settings.filter(file -> overrides.has("network")).ifPresent(LocalGatewayRunner::installNetworkSettings);
@@ -156,9 +169,10 @@ public final class LocalGatewayRunner implements AutoCloseable {
     private GatewayVerticle gateway(Participant owner, Role role, ProgramAddresses addresses, boolean isRequested)
             throws IOException {
         ObjectNode tree = new GatewaySettingsWriter(files, owner).localSettings(addresses, role);
-        tree.withObject("/http").put("port", port(GatewaySettingsWriter.HTTP_PORT + running.size()));
+        tree.withObject("/http")
+                .put("port", port(GatewaySettingsWriter.HTTP_PORT + running.size(), "gateway " + owner));
         tree.withObject("/mllp/" + GatewaySettingsWriter.ENDPOINT)
-                .put("port", port(GatewaySettingsWriter.MLLP_PORT + running.size()));
+                .put("port", port(GatewaySettingsWriter.MLLP_PORT + running.size(), "mllp " + owner));
         ObjectNode merged = YAML.readerForUpdating(tree).readValue(overrides);
         if (!isRequested && role.equals(Role.INSURANCE)) {
             // Settings files that predate the insurer's gateway must not send their feeds a third time.
@@ -182,10 +196,10 @@ public final class LocalGatewayRunner implements AutoCloseable {
 
     /**
      * Returns the port for a gateway to listen on. This is {@code defaultPort} if default ports are enabled and that
-     * port is free. Otherwise it is 0 (any free port), so that a busy port never prevents startup.
+     * port is free. Otherwise it is chosen automatically, so that a busy port never prevents startup.
      */
-    private int port(int defaultPort) {
-        return useDefaultPorts && LocalPorts.isFree(defaultPort) ? defaultPort : 0;
+    private int port(int defaultPort, String server) {
+        return useDefaultPorts && LocalPorts.isFree(defaultPort) ? defaultPort : automaticPorts.applyAsInt(server);
     }
 
     public URI api(OrganizationId organization) {

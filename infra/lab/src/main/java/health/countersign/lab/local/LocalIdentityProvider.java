@@ -30,20 +30,20 @@ public final class LocalIdentityProvider {
         this.routes = new SignInRoutes(vertx, tokens, secret, clients, this::address, WallClock.system());
     }
 
-    /** Starts a provider that has no SMART clients. */
+    /** Starts a provider that has no SMART clients, on any free port. */
     static Future<LocalIdentityProvider> start(Vertx vertx, LocalKeyTokenIssuer tokens, Secret secret) {
-        return start(vertx, tokens, secret, SmartClients.NONE);
+        return start(vertx, tokens, secret, SmartClients.NONE, 0);
     }
 
     /**
-     * Starts the provider on a free local port.
+     * Starts the provider on a local port.
      *
      * @param secret the secret from which the sign-in link is derived; the secret stays the same across restarts
      */
     static Future<LocalIdentityProvider> start(
-            Vertx vertx, LocalKeyTokenIssuer tokens, Secret secret, SmartClients clients) {
+            Vertx vertx, LocalKeyTokenIssuer tokens, Secret secret, SmartClients clients, int port) {
         LocalIdentityProvider identityProvider = new LocalIdentityProvider(vertx, tokens, secret, clients);
-        HttpSettings settings = Settings.of(HttpSettings.class, Map.of("port", 0));
+        HttpSettings settings = Settings.of(HttpSettings.class, Map.of("port", port));
         Router router = HttpServerFactory.router(vertx, settings);
         identityProvider.routes.mount(router);
         return HttpServerFactory.serve(vertx, router, settings).map(listening -> {

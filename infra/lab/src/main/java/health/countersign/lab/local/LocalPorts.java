@@ -14,15 +14,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Function;
+import java.util.function.ToIntFunction;
 
 /**
  * The ports of a local consortium; 0 selects any free port. The organizations' services use consecutive ports, starting
  * right after the dashboard's port. These ports follow the order of the organizations in the consortium document.
  *
  * @param ledger the port of the ledger's API; its event stream uses the next port
+ * @param automatic returns the port of a server that has no configured port, and the same port for the same name
  */
-public record LocalPorts(int dashboard, int kafka, int ledger) {
+public record LocalPorts(int dashboard, int kafka, int ledger, ToIntFunction<String> automatic) {
     public static final int DASHBOARD = 8080;
     public static final int KAFKA = 9092;
     public static final int LEDGER = 9984;
@@ -33,6 +34,17 @@ public record LocalPorts(int dashboard, int kafka, int ledger) {
      * management port would collide with Kafka's default port. Larger consortiums therefore use a wider port range.
      */
     private static final int MAX_ORGANIZATIONS_BELOW_KAFKA = 11;
+
+    /** Creates ports whose automatic choices last for one start. */
+    public LocalPorts(int dashboard, int kafka, int ledger) {
+        this(dashboard, kafka, ledger, chooseInMemory());
+    }
+
+    private static ToIntFunction<String> chooseInMemory() {
+        Map<String, Integer> taken = new ConcurrentHashMap<>();
+        return server ->
+                taken.computeIfAbsent(server, _ -> FreePortAllocator.take(1).getFirst());
+    }
 
     public static LocalPorts free() {
         return new LocalPorts(0, 0, 0);
@@ -50,7 +62,7 @@ public record LocalPorts(int dashboard, int kafka, int ledger) {
     /** Returns the ports for services that share one JVM. These services have no management ports. */
     ProgramPorts services() {
         return dashboard == 0
-                ? anyFree()
+                ? automaticPorts()
                 : new ProgramPorts(
                         (program, n) -> program == ProgramKind.NOTIFICATION ? dashboard : service(n),
                         (program, n) -> 0,
@@ -63,7 +75,7 @@ public record LocalPorts(int dashboard, int kafka, int ledger) {
      */
     public ProgramPorts programs(int organizations) {
         if (dashboard == 0) {
-            return anyFree();
+            return automaticPorts();
         }
         ProgramPorts above = organizations > MAX_ORGANIZATIONS_BELOW_KAFKA
                 ? ProgramPorts.wide(dashboard + 1, organizations)
@@ -79,13 +91,14 @@ public record LocalPorts(int dashboard, int kafka, int ledger) {
      * return the same port.
      */
     public static ProgramPorts anyFree() {
-        Map<String, Integer> taken = new ConcurrentHashMap<>();
-        Function<String, Integer> port = use ->
-                taken.computeIfAbsent(use, first -> FreePortAllocator.take(1).get(0));
+        return free().automaticPorts();
+    }
+
+    private ProgramPorts automaticPorts() {
         return new ProgramPorts(
-                (program, n) -> port.apply(program + " " + n),
-                (program, n) -> port.apply(program + " " + n + " management"),
-                part -> port.apply("shared " + part));
+                (program, n) -> automatic.applyAsInt(program + " " + n),
+                (program, n) -> automatic.applyAsInt(program + " " + n + " management"),
+                part -> automatic.applyAsInt("shared " + part));
     }
 
     /**
@@ -93,11 +106,10 @@ public record LocalPorts(int dashboard, int kafka, int ledger) {
      * replaced with a free port.
      */
     public InfrastructureEndpoints infrastructure() {
-        List<Integer> free = FreePortAllocator.take(3);
-        int api = ledger == 0 ? free.get(0) : ledger;
-        int stream = ledger == 0 ? free.get(1) : ledgerStream();
+        int api = ledger == 0 ? automatic.applyAsInt("ledger") : ledger;
+        int stream = ledger == 0 ? automatic.applyAsInt("ledger events") : ledgerStream();
         return InfrastructureEndpoints.plain(
-                List.of("127.0.0.1:" + (kafka == 0 ? free.get(2) : kafka)),
+                List.of("127.0.0.1:" + (kafka == 0 ? automatic.applyAsInt("kafka") : kafka)),
                 List.of(new InfrastructureEndpoints.LedgerAddress(
                         URI.create("http://127.0.0.1:" + api), URI.create("ws://127.0.0.1:" + stream))));
     }

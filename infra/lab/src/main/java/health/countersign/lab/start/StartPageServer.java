@@ -30,7 +30,7 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * Serves the start page on a free loopback port. The page's files are public. Its links sign a browser in and its
+ * Serves the start page on a loopback port. The page's files are public. Its links sign a browser in and its
  * demonstrations write to the consortium, so both need the key in {@link #link}. The methods block, so do not call them
  * on an event loop.
  */
@@ -39,9 +39,10 @@ public final class StartPageServer implements AutoCloseable {
     private final String key;
     private final Optional<DemonstrationRunner> demonstrations;
     private final SiteLinkFinder sites;
-    private int port;
+    private final int port;
 
-    private StartPageServer(Secret signInKey, LocalConsortium local, Optional<DemonstrationPatient> patient) {
+    private StartPageServer(Secret signInKey, LocalConsortium local, Optional<DemonstrationPatient> patient, int port) {
+        this.port = port;
         this.key =
                 Digest.of((signInKey.reveal() + " start page").getBytes(UTF_8)).hex();
         this.demonstrations = patient.map(each -> new DemonstrationRunner(vertx, local, each));
@@ -54,13 +55,13 @@ public final class StartPageServer implements AutoCloseable {
      * @param main the organization whose dashboard, work lists and API reference the page links
      * @throws IOException if the consortium's sign-in key cannot be read
      */
-    public static StartPageServer start(LocalConsortium local, OrganizationId main, SampleProgressFile samples)
-            throws IOException {
+    public static StartPageServer start(
+            LocalConsortium local, OrganizationId main, SampleProgressFile samples, int port) throws IOException {
         Optional<DemonstrationPatient> patient = samples.demonstrationPatient();
         JsonObject links = StartPageLinks.of(local, main, samples.patients());
         patient.ifPresent(each -> links.put("demonstrationPatient", each.name()));
         StartPageServer server =
-                new StartPageServer(RandomSecretFile.loadOrCreate(local.files().signInKey()), local, patient);
+                new StartPageServer(RandomSecretFile.loadOrCreate(local.files().signInKey()), local, patient, port);
         links.put(
                 "hasCompetitors",
                 server.demonstrations
@@ -71,7 +72,7 @@ public final class StartPageServer implements AutoCloseable {
     }
 
     private void listen(JsonObject links, OrganizationId main) {
-        HttpSettings settings = Settings.of(HttpSettings.class, Map.of("port", 0));
+        HttpSettings settings = Settings.of(HttpSettings.class, Map.of("port", port));
         WebPage page = WebPage.read("/start/");
         Router router = HttpServerFactory.router(vertx, settings);
         router.get("/links.json").handler(context -> sendLinks(context, links));
@@ -79,7 +80,7 @@ public final class StartPageServer implements AutoCloseable {
         router.post("/demonstrations/:name").handler(this::demonstrate);
         router.get("/").handler(context -> page.send(context, ""));
         router.get("/:name").handler(context -> page.send(context, context.pathParam("name")));
-        port = HttpServerFactory.serve(vertx, router, settings).await().actualPort();
+        HttpServerFactory.serve(vertx, router, settings).await();
     }
 
     private void sendLinks(RoutingContext context, JsonObject links) {

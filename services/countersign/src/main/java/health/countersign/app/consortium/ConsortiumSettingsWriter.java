@@ -150,9 +150,14 @@ public final class ConsortiumSettingsWriter {
 
     /** Writes the programs' addresses to a file, for commands that run on this machine. */
     public ProgramAddresses writeAddresses(InfrastructureEndpoints endpoints, ProgramPorts ports) throws IOException {
-        ProgramAddresses addresses = addresses(endpoints, ports, TokenAudiences.COMMON);
+        ProgramAddresses addresses = addresses(endpoints, ports);
         addresses.write(files.addresses());
         return addresses;
+    }
+
+    /** Returns the addresses of programs that run on this machine. */
+    public ProgramAddresses addresses(InfrastructureEndpoints endpoints, ProgramPorts ports) throws IOException {
+        return addresses(endpoints, ports, TokenAudiences.COMMON);
     }
 
     /**

@@ -6,6 +6,8 @@ const LOGIN = 'countersign.record.login';
 const SIGNED_OUT = 'countersign.record.signed-out';
 /** The id of the session that all tabs share, and the time of the last input. It holds no token and no user name. */
 const SESSION = 'countersign.session';
+/** The time at which a display was last visible. It is not input, so it never extends the session of a record page. */
+const WATCHED = 'countersign.session.watched';
 /** Applies to pasted tokens, where no provider is configured. */
 const DEFAULT_IDLE_MILLIS = 15 * 60_000;
 const CHECK_MILLIS = 1000;
@@ -38,8 +40,12 @@ function claims(token) {
 }
 
 export class Access {
-  /** @param provider as `sign-in.json` has it; without a client there is none */
-  constructor(provider, expired) {
+  /**
+   * @param provider as `sign-in.json` has it; without a client there is none
+   * @param options `isDisplay` is for a page that people watch without touching it. It is idle only while it is hidden.
+   */
+  constructor(provider, expired, { isDisplay = false } = {}) {
+    this.isDisplay = isDisplay;
     this.provider = provider.client ? provider : null;
     this.expired = expired;
     this.idleMillis = provider.idleMillis ?? DEFAULT_IDLE_MILLIS;
@@ -125,13 +131,19 @@ export class Access {
   /** The id of the shared session, unless it has ended or has been idle for too long. */
   #activeSession() {
     const { id, activeAt } = sharedSession() ?? {};
-    return this.idleMillis > 0 && Date.now() - activeAt >= this.idleMillis ? null : id;
+    const usedAt = this.isDisplay ? Math.max(activeAt, Number(localStorage.getItem(WATCHED))) : activeAt;
+    return this.idleMillis > 0 && Date.now() - usedAt >= this.idleMillis ? null : id;
   }
 
   #joinSession() {
     const id = this.#activeSession() ?? random();
-    shareSession(id);
+    this.#extendSession(id);
     return id;
+  }
+
+  #extendSession(id) {
+    if (this.isDisplay && id === sharedSession()?.id) localStorage.setItem(WATCHED, Date.now());
+    else shareSession(id);
   }
 
   /** Signs this tab out if its session is over. @return false if it did */
@@ -145,11 +157,11 @@ export class Access {
 
   #watchSession() {
     // The check comes first, so that the key press that wakes a sleeping computer does not extend the session.
-    const onInput = () => {
-      if (this.#checkSession() && kept(KEY) && Date.now() - sharedSession().activeAt >= CHECK_MILLIS) shareSession(kept(KEY).session);
+    const onUse = () => {
+      if (this.#checkSession() && kept(KEY) && Date.now() - sharedSession().activeAt >= CHECK_MILLIS) this.#extendSession(kept(KEY).session);
     };
-    INPUT_EVENTS.forEach((name) => addEventListener(name, onInput, { capture: true, passive: true }));
-    setInterval(() => this.#checkSession(), CHECK_MILLIS);
+    if (!this.isDisplay) INPUT_EVENTS.forEach((name) => addEventListener(name, onUse, { capture: true, passive: true }));
+    setInterval(() => (this.isDisplay && !document.hidden ? onUse() : this.#checkSession()), CHECK_MILLIS);
     // The Back button can restore a page from memory, with the previous user's data on it.
     addEventListener('pageshow', (event) => {
       if (!event.persisted) return;
