@@ -9,9 +9,11 @@ import { CPT, draftErrors, ICD_10_CM, readDraft, totalOf, X12 } from './billing/
 import { actionResource, appealedResponse } from './billing/postings.js';
 import { payerReasons } from './billing/reasons.js';
 import { statementGroups, statementOf } from './billing/statement.js';
+import { server } from './chart-service.mjs';
 import { amountPaid, claimState } from './chart/billing.js';
 import { concept } from './editing/resources.js';
-import { describeReason } from './format/adjustment-reasons.js';
+import { adjustmentReasons, describeReason } from './format/adjustment-reasons.js';
+import { readResources } from './readings.js';
 import { Record } from './record.js';
 import { money, parseAmount } from './worklists/amounts.js';
 
@@ -166,6 +168,21 @@ test('reasons are described for the claim and for each line', () => {
   const rejection = { status: 'active', outcome: 'error', error: [{ code: concept(`${X12}claim-status`, 'A7:255') }] };
   assert.deepEqual(payerReasons({ state: 'rejected', replies: [{ resource: rejection }] }, {}).general, ['Information is invalid: diagnosis code (A7:255)']);
   assert.equal(describeReason('CO', 'constructor'), 'CO constructor');
+});
+
+test('the service describes each reason code as the page does, and no code of a payer’s own', async () => {
+  const adjudication = [...Object.keys(adjustmentReasons), '999'].map((code) => ({ category: concept('groups', 'CO'), reason: concept('reasons', code) }));
+  const own = { resourceType: 'ClaimResponse', adjudication: [{ category: { text: 'denial' }, reason: concept('https://payer.example', '45') }], payment: { amount: usd(-5) } };
+  const [all, reversal] = await readResources(server, [{ resourceType: 'ClaimResponse', adjudication }, own]);
+  assert.deepEqual(all.reading.details, [...Object.keys(adjustmentReasons).map((code) => describeReason('CO', code)), 'reason code CO 999']);
+  assert.deepEqual(reversal.reading.details.slice(0, 2), ['reverses an earlier decision', 'reason code 45']);
+});
+
+test('a statement has the payments that went to the patient, except those for a replaced claim', () => {
+  const record = new Record({ cards: [{ card: 'k', parties: [], flags: [], sections: {} }] });
+  const claim = (state, amount) => ({ claim: 'Claim/c', state, sources: [], appeals: [], adjustments: [{ group: 'PR', reason: '100', amount }, { group: 'PR', reason: '3', amount: '5' }] });
+  const account = { currency: 'USD', debtors: [{ kind: 'patient', balance: '65' }], postings: [], claims: [claim('replaced', '10'), claim('paid-in-part', '60')] };
+  assert.equal(statementOf(withEntries([account], record), record, {}).visits[0].paidToPatient, '60');
 });
 
 test('a statement asks only for the patient’s share of one provider’s ordinary claims', () => {

@@ -6,7 +6,7 @@ import { commitment, commitmentOfPath, maskLeaf } from './hashes.js';
 import { centsText, parseCents, toCents } from './worklists/cents.js';
 import { citationSteps, citedCare } from './worklists/citations.js';
 import { claimResponses } from './worklists/claim-responses.js';
-import { claimTask, conflictOf } from './worklists/claim-task.js';
+import { claimTask, conflictOf, correctionOf } from './worklists/claim-task.js';
 import { checkDecision, initialValues, readDecision } from './worklists/decision.js';
 
 const REMITTANCE = { payer: 'Insurer', check: '', date: '2026-04-20', note: '', now: new Date('2026-04-20T12:00:00Z') };
@@ -25,7 +25,7 @@ const APPEALED = { state: 'denied', decisions: [DENIAL], appeals: [{ pending: tr
 function task(row = {}, { nets = [100, 0.3], version = 'v1', unconfirmed = [], created = '2026-04-10' } = {}) {
   const item = nets.map((value, index) => ({ sequence: index + 1, net: { value } }));
   const claim = { card: 'k', type: 'Claim', id: 'c1', version, resource: { item, insurer: { reference: '#payer' } } };
-  const response = { card: 'k', type: 'ClaimResponse', id: 'r1', version: 'v2', resource: { created, identifier: [{ value: 'PM-1' }] } };
+  const response = { card: 'k', type: 'ClaimResponse', id: 'r1', version: 'v2', author: 'insurer', resource: { created, identifier: [{ value: 'PM-1' }] } };
   const sources = [{ source: 'ClaimResponse/r1', card: 'k', entry: 'r1' }];
   const claims = [{ card: 'k', entry: 'c1', state: 'submitted', currency: 'USD', charge: '100.30', undecidedRest: '0', decisions: [], appeals: [], sources, ...row }];
   return claimTask({ entries: [claim, response], unconfirmed, target: () => claim }, [{ claims }], 'k', 'c1');
@@ -129,6 +129,26 @@ test('a reversal is never dated before its decision', () => {
 test('the form for an appeal starts with the appealed decision', () => {
   assert.deepEqual(initialValues(task(APPEALED)), { 'denied-0': '100.00', 'group-0': 'CO', 'reason-0': '50', 'copay-1': '0.30' });
   assert.deepEqual(initialValues(task()), {});
+});
+
+test('a payer corrects its own decision without an appeal', () => {
+  const decided = task({ state: 'denied', decisions: [DENIAL] });
+  const correction = correctionOf(decided, 'insurer');
+  assert.deepEqual(initialValues(correction), initialValues(task(APPEALED)));
+  const responses = claimResponses(correction, [readDecision(correction, { 'paid-0': '100', 'copay-1': '0.30' })], REMITTANCE, new Set());
+  assert.deepEqual(responses.map(({ total }) => describe(total)), [['submitted -100.3', 'benefit 0'], ['submitted 100.3', 'benefit 100']]);
+  assert.deepEqual([decided, task(APPEALED), task()].map((current) => conflictOf(decided, current)), [undefined, 'changed', 'decided']);
+  assert.deepEqual([correctionOf(decided, 'other'), correctionOf(task(), 'insurer'), correctionOf(task(APPEALED), 'insurer')], [undefined, undefined, undefined]);
+});
+
+test('a payment that moves to the other payee needs a check', () => {
+  const correction = correctionOf(task({ state: 'paid', decisions: [{ ...DENIAL, paid: '100.30', lines: [], paysPatient: true }] }), 'insurer');
+  const values = { 'paid-0': '100', 'paid-1': '0.30' };
+  assert.deepEqual([{ ...values, paysPatient: 'on' }, values].map((each) => Object.keys(errors(correction, each))), [[], ['check']]);
+});
+
+test('an approval that arrives while the form is open is a conflict', () => {
+  assert.equal(conflictOf(task(), task({ approvals: [{ item: '1' }] })), 'changed');
 });
 
 test('concurrent decisions write the same entry, and a later one does not', () => {

@@ -11,6 +11,7 @@ import health.countersign.platform.http.Chromium;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -58,10 +59,10 @@ abstract class PayerPageTestBase extends X12PayerTestBase {
         button(name).last().click();
     }
 
-    /** Returns the rows of the work list that contain a text, once the list has been read. */
+    /** Returns the rows of the work list that match a case-sensitive pattern, once the list has been read. */
     Locator rows(String text) {
         page.locator("main .count:not(:empty)").first().waitFor();
-        return page.locator("main tbody tr").filter(new Locator.FilterOptions().setHasText(text));
+        return page.locator("main tbody tr").filter(new Locator.FilterOptions().setHasText(Pattern.compile(text)));
     }
 
     static String token(String organization, Set<String> scopes) {

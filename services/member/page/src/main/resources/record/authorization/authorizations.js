@@ -12,7 +12,7 @@ import { words } from './words.js';
 /**
  * A row of `GET /v1/authorizations`.
  *
- * @typedef {Record<'id' | 'card' | 'entry' | 'patient' | 'author' | 'payerMember' | 'state' | 'outcome' | 'requested' | 'due', string>
+ * @typedef {Record<'id' | 'card' | 'entry' | 'patient' | 'author' | 'provider' | 'payerMember' | 'state' | 'outcome' | 'requested' | 'due', string>
  *   & Record<'urgent' | 'extended' | 'overdue' | 'late' | 'confidential' | 'incomplete', boolean>
  *   & Record<'services' | 'numbers' | 'findings', string[]>} Summary
  */

@@ -4,6 +4,7 @@ import { el } from '../element.js';
 import { link } from '../parts.js';
 import { formatInstant } from '../format/time.js';
 import { filtered, PagedList, tableRow, withCursor } from '../worklists/paged-list.js';
+import { providerName } from '../worklists/provider.js';
 import { words as listWords } from '../worklists/words.js';
 import { findingLines, qualifierLabels, stateLabel } from './labels.js';
 import { words } from './words.js';
@@ -14,12 +15,12 @@ import { words } from './words.js';
 const COLUMNS = [listWords.patient, words.due, words.services, words.requestedBy, words.payer, listWords.status];
 
 /** @type {(summary: Summary, context: Context) => HTMLElement} */
-const row = (summary, { consortium }) => tableRow(COLUMNS, [
+const row = (summary, context) => tableRow(COLUMNS, [
   link(summary.patient || listWords.openRecord, `?${new URLSearchParams({ card: summary.card, tab: 'billing', authorization: summary.id })}`),
   [formatInstant(summary.due), el('div', {}, qualifierLabels(summary))],
   [summary.services.join(', ') || '–', el('small', {}, summary.numbers.join(', '))],
-  [consortium.name(summary.author), el('small', {}, formatInstant(summary.requested))],
-  consortium.name(summary.payerMember),
+  [providerName(summary, context), el('small', {}, formatInstant(summary.requested))],
+  context.consortium.name(summary.payerMember),
   [stateLabel(summary.state), findingLines(summary.findings), summary.incomplete && el('small', { class: 'remark' }, words.incomplete)],
 ]);
 

@@ -31,6 +31,14 @@ const DATE = { type: 'date', max: '9999-12-31' };
 /** All attempts of one form have the same id, so that not even an edited retry can add a second request. */
 const newIdentity = () => ({ id: crypto.randomUUID(), created: localDateTime(new Date()) });
 
+/**
+ * Names the Claim that a request writes, so that the form first shows a request that another user has just made.
+ *
+ * @type {(request: Parameters<typeof requestBundle>[0], parties: Parameters<typeof requestBundle>[1], view: View) => import('../change.js').Submission}
+ */
+const submissionOf = (request, parties, { server, record }) => Object.assign(requestSubmission(server, requestBundle(request, parties)),
+  { writes: [{ card: record.cards[0].card, resource: { resourceType: 'Claim', id: request.id } }] });
+
 /** @type {(name: string, label: string) => HTMLElement} */
 const checkbox = (name, label) => el('label', { class: 'choice' }, el('input', { name, type: 'checkbox' }), ' ', label);
 
@@ -118,7 +126,7 @@ export function openRequestForm(view, authorization) {
       if (authorization) await requireUnchanged(authorization, view);
       const claim = requestedClaim(rows.read(values), Boolean(values.urgent), current);
       const request = { ...identity, claim, prior, note: values.note, attachments: await evidence.attachments(), isConfidential: Boolean(values.confidential) };
-      return requestSubmission(view.server, requestBundle(request, prior ? priorParties(prior, view) : chosenParties(values, coverages[Number(values.coverage)], view)));
+      return submissionOf(request, prior ? priorParties(prior, view) : chosenParties(values, coverages[Number(values.coverage)], view), view);
     },
   });
 }
@@ -132,7 +140,7 @@ export function openCancelForm(view, authorization, prior) {
     fields: [patientLine(view), el('p', {}, el('strong', {}, titleOf(authorization))), el('p', {}, words.cancelHint)],
     prepare: async () => {
       await requireUnchanged(authorization, view);
-      return requestSubmission(view.server, requestBundle(request, priorParties(prior, view)));
+      return submissionOf(request, priorParties(prior, view), view);
     },
   });
 }

@@ -5,13 +5,15 @@ import { claimCells, CLAIM_COLUMNS, kindOf, replyList } from '../chart/billing.j
 import { el } from '../element.js';
 import { summarize } from '../entries.js';
 import { lazyDetails, name } from '../entry.js';
-import { table } from '../parts.js';
+import { link, table } from '../parts.js';
 import { describeReason } from '../format/adjustment-reasons.js';
-import { join } from '../format/json.js';
+import { join, textOf } from '../format/json.js';
 import { formatDate } from '../format/time.js';
 import { formatAmount, negate, sign } from '../worklists/amounts.js';
-import { isConfidential, providerOf, rowOf } from './accounts.js';
+import { claimAddress } from '../worklists/claim-details.js';
+import { isClosed, isConfidential, paidToPatient, providerOf, rowOf } from './accounts.js';
 import { cancelButton, claimButtons, paymentButton, pendingEntries } from './actions.js';
+import { describeOutcome } from './appeals.js';
 import { allReasons } from './reasons.js';
 import { words } from './words.js';
 
@@ -32,6 +34,16 @@ function debts({ debtors, currency, incomplete }) {
     el('strong', {}, formatAmount(sign(debtor.balance) > 0 ? debtor.balance : negate(debtor.balance), currency))), ' ']));
 }
 
+/** @type {(claim: AccountClaim, account: Account) => HTMLElement[]} */
+const appealOutcomes = ({ appeals, currency }, { entries }) => appeals.filter(({ pending }) => !pending).map((appeal) => el('div', { class: 'appeal-outcome' },
+  el('strong', {}, `${words.appealOf(formatDate(appeal.date))}: ${describeOutcome(appeal, currency)}`),
+  [...new Set(appeal.responses.map((reference) => textOf(entries.get(reference)?.resource.disposition)))].filter(Boolean).map((note) => el('div', { class: 'appeal-note' }, words.payerNote(note)))));
+
+/** A decided claim has left the payer's queue, so its account leads to the decision. @type {(claim: AccountClaim, account: Account, view: View) => unknown} */
+const decisionLink = (claim, { entries }, { consortium, record, isPatient }) => !isPatient && !isClosed(claim) && consortium.hasRole(record.organization, 'insurance')
+  && claim.responses.some((reference) => entries.get(reference)?.author === record.organization)
+  && el('p', { class: 'screen' }, link(words.reviewDecision, claimAddress(claim.card, claim.entry)));
+
 /** @type {(claim: AccountClaim & {stored: Entry}, account: Account, view: View) => unknown[]} */
 function claimRow(claim, account, view) {
   const row = rowOf(claim, account);
@@ -42,10 +54,13 @@ function claimRow(claim, account, view) {
     [state, claim.appeals.some(({ pending }) => pending) && el('small', { class: 'remark' }, words.underAppeal)],
     [
       findingLines(claim.findings),
+      appealOutcomes(claim, account),
+      sign(paidToPatient([claim])) > 0 && el('div', { class: 'payer-reason' }, words.paidToPatient(formatAmount(paidToPatient([claim]), claim.currency))),
       needsWork && allReasons(claim, account).map((text) => el('div', { class: 'payer-reason' }, text)),
       replyList(row, view, (reply) => cancelButton(reply, view)),
       pendingEntries(claim, view).map((entry) => el('div', { class: 'reply remark' }, words.awaitsApproval(join(' · ', [kindOf(entry), summarize(view.record.read(entry))])))),
       claimButtons(claim, account, view),
+      decisionLink(claim, account, view),
     ],
   ];
 }

@@ -11,6 +11,9 @@ import { sign, sum } from '../worklists/amounts.js';
 /** @typedef {import('../record.js').Record} PatientRecord */
 /** @typedef {{kind: 'payer' | 'patient' | 'unidentified', name?: string}} Debtor */
 
+/** @typedef {{source: string, date: string, note: string, pending: boolean, outcome: 'pending' | 'upheld' | 'changed' | 'reversed' | 'closed', responses: string[], paidBefore?: string, paid?: string}} Appeal */
+/** A line that a prior authorization covers. @typedef {Record<'item' | 'authorization' | 'cause' | 'number', string>} Approval */
+
 /**
  * @typedef {object} Posting
  * @property {string} id
@@ -29,7 +32,7 @@ import { sign, sum } from '../worklists/amounts.js';
  * A claim of an account, with its amounts as decimal strings.
  *
  * @typedef {Record<'claim' | 'card' | 'entry' | 'number' | 'payer' | 'state' | 'paid' | 'currency' | 'payerBalance' | 'patientBalance', string> & {
- *   confidential: boolean, findings: string[], responses: string[], decisions: Json[], appeals: {pending: boolean}[], adjustments: Record<'group' | 'reason' | 'amount', string>[],
+ *   confidential: boolean, findings: string[], responses: string[], decisions: Json[], appeals: Appeal[], approvals: Approval[], adjustments: Record<'group' | 'reason' | 'amount', string>[],
  *   sources: Record<'source' | 'card' | 'entry', string>[], stored?: Entry, replies: Entry[]}} AccountClaim
  */
 
@@ -87,6 +90,14 @@ export function posted({ postings }, kind, ...debtors) {
   return sum(postings.filter((posting) => kinds.get(posting.reverses ?? posting.id) === kind && (debtors.length === 0 || debtors.includes(posting.debtor.kind)))
     .map(({ amount }) => amount));
 }
+
+/**
+ * Returns the amount that payers have sent to the patient instead of the provider. The patient owes it to the provider.
+ *
+ * @type {(claims: AccountClaim[]) => string}
+ */
+export const paidToPatient = (claims) => sum(claims.filter((claim) => !isClosed(claim)).flatMap(({ adjustments }) => many(adjustments))
+  .filter(({ group, reason }) => group === 'PR' && reason === '100').map(({ amount }) => amount));
 
 /**
  * Returns the billing provider of an account. Providers with the same name have different keys.

@@ -54,6 +54,8 @@ function sheet(statement, addressee) {
     visits.length > 0 ? visitTable(statement) : quiet(text.noVisits),
     el('p', { class: 'amount-due' }, text.due(formatAmount(hasCredit ? '0' : totals.due, currency))),
     hasCredit && el('p', {}, text.credit(formatAmount(negate(totals.due), currency))),
+    visits.filter(({ paidToPatient }) => sign(paidToPatient) > 0)
+      .map(({ date, paidToPatient }) => el('p', {}, text.paidToPatient(formatAmount(paidToPatient, currency), formatDate(date) || '–'))),
     visits.some(({ pending }) => sign(pending) > 0) && quiet(text.pendingHint));
 }
 

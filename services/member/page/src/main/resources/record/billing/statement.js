@@ -5,14 +5,14 @@ import { distinct, join, many, textOf } from '../format/json.js';
 import { hasEnded } from '../format/time.js';
 import { group } from '../record.js';
 import { negate, sign, sum } from '../worklists/amounts.js';
-import { balanceOf, hasBalance, isClosed, isConfidential, posted, providerOf } from './accounts.js';
+import { balanceOf, hasBalance, isClosed, isConfidential, paidToPatient, posted, providerOf } from './accounts.js';
 import { X12 } from './draft.js';
 
 /** @typedef {import('../format/json.js').Json} Json */
 /** @typedef {import('./accounts.js').Account} Account */
 /** @typedef {import('../record.js').Record} PatientRecord */
 /** @typedef {Record<typeof AMOUNTS[number], string>} Amounts */
-/** @typedef {Amounts & {date: string, numbers: string[], unidentified: string, isAppealed: boolean}} Visit */
+/** @typedef {Amounts & {date: string, numbers: string[], unidentified: string, paidToPatient: string, isAppealed: boolean}} Visit */
 /** @typedef {{provider: string, address: string, currency: string, visits: Visit[], totals: Amounts, isIncomplete: boolean}} Statement */
 
 /** The amounts of a visit, in the order of the statement's columns. */
@@ -64,6 +64,7 @@ const visitOf = (account) => ({
   patientPaid: negate(posted(account, 'payment', 'patient')),
   due: balanceOf(account, 'patient'),
   unidentified: negate(posted(account, 'payment', 'unidentified')),
+  paidToPatient: paidToPatient(account.claims),
   isAppealed: account.claims.some(({ appeals }) => appeals.some(({ pending }) => pending)),
 });
 

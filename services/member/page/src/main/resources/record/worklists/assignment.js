@@ -5,7 +5,7 @@ import { button, quiet } from '../parts.js';
 import { searches } from '../patient-query.js';
 import { patientName } from '../format/patient.js';
 import { formatDate } from '../format/time.js';
-import { problemNotice } from './paged-list.js';
+import { problemNotice, writeProblemNotice } from './paged-list.js';
 import { words } from './words.js';
 
 /** @typedef {import('./page.js').Context} Context */
@@ -42,7 +42,7 @@ export function assignmentForm(context, send) {
       await send(new URLSearchParams({ patient: patient.id, confirm: String(confirm) }));
     } catch (problem) {
       form.hidden = false;
-      notice.replaceChildren(el('div', {}, problemNotice(problem), /** @type {{code?: string}} */ (problem).code === 'patient-differs'
+      notice.replaceChildren(el('div', {}, writeProblemNotice(problem), /** @type {{code?: string}} */ (problem).code === 'patient-differs'
         && el('p', { class: 'buttons' }, button(words.assignAnyway(describePatient(patient)), () => assign(patient, true)))));
       input.focus();
     }

@@ -7,7 +7,7 @@ import { mayCorrect } from '../permissions.js';
 import { describeReason } from '../format/adjustment-reasons.js';
 import { join, lookup } from '../format/json.js';
 import { formatDate } from '../format/time.js';
-import { sleep } from '../server.js';
+import { Problem, sleep } from '../server.js';
 import { words as shared } from '../words.js';
 import { formatAmount, parseDecimals } from './amounts.js';
 import { describePatient, findPatients } from './assignment.js';
@@ -175,13 +175,14 @@ class CheckDialog {
    * @param {CheckLine} line
    * @param {Assignment | undefined} body
    */
-  async #send({ line }, body) {
+  async #send({ line, assignment }, body) {
     if (this.#isBusy) return;
     [this.#isBusy, this.#isChanged] = [true, true];
     const status = el('p', { role: 'status' }, shared.saving);
     this.#status.replaceChildren(status);
     const request = { method: body ? 'POST' : 'DELETE', body, headers: { prefer: 'wait=20' } };
     try {
+      if (!body) await this.#requireAssignment(line, assignment);
       while ((await this.#context.server.send(`/v1/checks/${this.#id}/lines/${line}/assignment`, request)).status === 202 && this.#box.open) {
         status.textContent = shared.savedWaits;
         await sleep(RETRY_MILLIS);
@@ -192,6 +193,20 @@ class CheckDialog {
       this.#status.replaceChildren(notSaved(/** @type {import('../server.js').Problem} */ (problem)));
     }
     this.#isBusy = false;
+  }
+
+  /**
+   * Fails if another user has assigned the line anew, because that assignment is not the one to undo.
+   *
+   * @param {string} line
+   * @param {Assignment | undefined} shown
+   */
+  async #requireAssignment(line, shown) {
+    const { lines } = /** @type {Check} */ (await this.#context.server.ask(`/v1/checks/${this.#id}`, { parse: parseDecimals }));
+    const current = lines.find((each) => each.line === line)?.assignment;
+    if (!current || (current.claim === shown?.claim && current.note === shown?.note)) return;
+    this.load();
+    throw Object.assign(new Problem(409), { message: words.noLongerUnmatched });
   }
 }
 

@@ -1,12 +1,15 @@
 // The parts of the page that show a payer what a claim states, and what has been decided about it.
 
+import { describeFinding } from '../authorization/labels.js';
+import { words as authorizationWords } from '../authorization/words.js';
+import { describeOutcome } from '../billing/appeals.js';
 import { name, source } from '../entry.js';
 import { el } from '../element.js';
 import { link, part, quiet, table } from '../parts.js';
 import { describeReason } from '../format/adjustment-reasons.js';
 import { focalInsurance } from '../format/claim.js';
 import { codesIn, formatChoice, formatConcept, formatIdentifier, formatMoney, formatPeriod, formatQuantity, formatReference, realCodings } from '../format/datatypes.js';
-import { distinct, join, many, textOf } from '../format/json.js';
+import { distinct, join, lookup, many, textOf } from '../format/json.js';
 import { formatDate } from '../format/time.js';
 import { formatCents } from './cents.js';
 import { words } from './claim-words.js';
@@ -79,6 +82,23 @@ const replacedClaims = (claim, view) => many(claim.resource.related)
 const diagnoses = (claim, view) => many(claim.resource.diagnosis).map((each) => el('div', {},
   `${textOf(each.sequence)}. ${each.diagnosisReference ? describeReference(claim, each.diagnosisReference, view) : withCode(each.diagnosisCodeableConcept)}`));
 
+/** Returns a test for the facts about an item. Without an item, it accepts all. @type {(item: Json) => (fact: {item: string}) => boolean} */
+export const concerns = (item) => (fact) => !item || Number(fact.item) === item.sequence;
+
+/**
+ * Tells the payer what its prior authorizations say about an item, or about all items.
+ *
+ * @type {(task: ClaimTask, item?: Json) => HTMLElement[]}
+ */
+export function authorizationNotes({ approvals, flags }, item) {
+  const note = (/** @type {{item: string, cause: string}} */ fact, /** @type {string} */ text) => el('p', { class: 'notice authorization-note' },
+    el('strong', {}, join(': ', [!item && words.line(fact.item), text])), ' ', lookup(authorizationWords.causes, fact.cause));
+  return [
+    ...approvals.filter(concerns(item)).map((approval) => note(approval, words.approved(approval.number))),
+    ...flags.filter(concerns(item)).filter(({ code }) => code === 'authorization-exceeded').map((flag) => note(flag, describeFinding(flag.code))),
+  ];
+}
+
 /** @type {(task: ClaimTask, view: View) => HTMLElement} */
 export function summary({ claim, charge, currency }, view) {
   const { record } = view;
@@ -137,5 +157,5 @@ export const decisionsPart = ({ decisions, currency }, view) => decisions.length
 }));
 
 /** @type {(task: ClaimTask) => HTMLElement | false} */
-export const appealsPart = ({ appeals }) => appeals.length > 0 && part(words.appeals, el('ul', {}, appeals.map(({ date, note, pending }) => el('li', {},
-  el('p', { class: 'appeal-note' }, note || words.noAppealNote), el('small', {}, join(' · ', [formatDate(date), pending ? words.appealOpen : words.appealClosed]))))));
+export const appealsPart = ({ appeals, currency }) => appeals.length > 0 && part(words.appeals, el('ul', {}, appeals.map((appeal) => el('li', {},
+  el('p', { class: 'appeal-note' }, appeal.note || words.noAppealNote), el('small', {}, join(' · ', [formatDate(appeal.date), appeal.pending ? words.appealOpen : describeOutcome(appeal, currency)]))))));

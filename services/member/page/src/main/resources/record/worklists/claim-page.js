@@ -2,7 +2,7 @@
 
 import { acceptsSettlements } from '../editing/target.js';
 import { el } from '../element.js';
-import { many } from '../format/json.js';
+import { lookup, many } from '../format/json.js';
 import { button, failure, later, link } from '../parts.js';
 import { checkEntry } from '../proof.js';
 import { readResources } from '../readings.js';
@@ -11,8 +11,8 @@ import { createView } from '../view.js';
 import { identityWarnings } from '../warnings.js';
 import { parseDecimals } from './amounts.js';
 import { careProofPart } from './care-proof.js';
-import { appealsPart, claimNumber, decisionsPart, earlierPayersPart, linesPart, summary } from './claim-details.js';
-import { claimTask } from './claim-task.js';
+import { appealsPart, authorizationNotes, claimNumber, decisionsPart, earlierPayersPart, linesPart, summary } from './claim-details.js';
+import { claimTask, conflictOf, correctionOf } from './claim-task.js';
 import { words } from './claim-words.js';
 import { openDecisionForm, openUpholdForm } from './decision-form.js';
 
@@ -42,11 +42,12 @@ const withContained = async (task, server) => ({ ...task, claim: { ...task.claim
 /** @param {OpenClaim} claim */
 function actions(claim) {
   const { view, task } = claim;
-  if (!['new', 'appealed', 'rest'].includes(task.status)) return null;
+  const correction = correctionOf(task, view.record.organization);
+  if (!correction && !['new', 'appealed', 'rest'].includes(task.status)) return null;
   if (!acceptsSettlements(view, task.claim.card) || !view.consortium.writes(view.record.organization, 'insurance')) return el('p', { class: 'quiet' }, words.readOnly);
   return el('p', { class: 'buttons' }, task.status === 'appealed'
     ? [button(words.change, () => openDecisionForm(claim)), button(words.uphold, () => openUpholdForm(claim))]
-    : button(words.decide, () => openDecisionForm(claim)));
+    : [task.status !== 'decided' && button(words.decide, () => openDecisionForm(claim)), correction && button(words.correct, () => openDecisionForm({ ...claim, task: correction }))]);
 }
 
 /** @param {OpenClaim} claim */
@@ -54,9 +55,9 @@ function claimParts(claim) {
   const { view, task } = claim;
   return [
     el('section', {}, el('h2', {}, words.claimTitle(claimNumber(task.claim.resource))),
-      el('p', { class: 'state', role: 'status', tabindex: '-1' }, words.statuses[task.status]),
+      el('p', { class: 'state', role: 'status', tabindex: '-1' }, lookup(words.statuses, task.status)),
       task.isIncomplete && el('p', { class: 'notice' }, words.incomplete), identityWarnings(view),
-      summary(task, view), checkEntry(task.claim, view, true), actions(claim)),
+      summary(task, view), authorizationNotes(task), checkEntry(task.claim, view, true), actions(claim)),
     appealsPart(task), decisionsPart(task, view), linesPart(task), earlierPayersPart(task, view), careProofPart(task.claim, view),
   ];
 }
@@ -75,7 +76,7 @@ export function claimPage(context, card, id) {
   const draw = (/** @type {Awaited<ReturnType<typeof read>>} */ { record, task }) => {
     if (!task) return [el('p', { class: 'notice' }, words.unknownClaim)];
     const view = createView({ ...context, record, refresh, signal: new AbortController().signal });
-    return claimParts({ view, task, readAgain: async () => (await readCurrent()).task }).filter(Boolean);
+    return claimParts({ view, task, findConflict: async () => conflictOf(task, (await readCurrent()).task) }).filter(Boolean);
   };
   const place = later(read, draw);
   async function refresh() {

@@ -6,7 +6,7 @@ import { HL7 } from '../format/datatypes.js';
 import { textOf } from '../format/json.js';
 import { money } from './amounts.js';
 import { centsText } from './cents.js';
-import { decisionsToReverse } from './claim-task.js';
+import { decisionsToReverse, replacedDecisions } from './claim-task.js';
 
 /** @typedef {import('../format/json.js').Json} Json */
 /** @typedef {import('./claim-task.js').ClaimTask} ClaimTask */
@@ -86,7 +86,7 @@ const insurer = ({ identifier, display } = {}, name) => (identifier || display ?
 export function claimResponses(task, decisions, remittance, taken) {
   const { claim, currency, decisions: valid } = task;
   const own = `Claim/${claim.id}`;
-  const appealed = task.status === 'appealed' ? valid[0] : undefined;
+  const [replaced] = replacedDecisions(task);
   const steps = [
     ...decisionsToReverse(task).map((decision) => ({ decision, sign: -1n, request: decision.request ?? own })),
     ...decisions.map((decision) => ({ decision, sign: 1n, request: own })),
@@ -98,7 +98,7 @@ export function claimResponses(task, decisions, remittance, taken) {
   const created = (/** @type {bigint} */ sign) => [localDateTime(new Date(remittance.now.getTime() - (sign < 0n ? 1000 : 0))),
     ...[...task.replacedPayments, ...valid].map(({ entry }) => textOf(entry?.resource.created))].sort().at(-1);
   return steps.map(({ decision, sign, request }, index) => {
-    const earlier = (decision.entry ?? appealed?.entry)?.resource;
+    const earlier = (decision.entry ?? replaced?.entry)?.resource;
     return {
       resourceType: 'ClaimResponse',
       id: ids[index],

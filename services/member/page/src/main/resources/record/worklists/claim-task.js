@@ -28,7 +28,7 @@ import { sumCents, toCents } from './cents.js';
 
 /**
  * @typedef {object} ClaimTask
- * @property {'new' | 'appealed' | 'rest' | 'decided' | 'pending' | 'voided' | 'replaced' | 'credit'} status
+ * @property {'new' | 'appealed' | 'rest' | 'decided' | 'pending' | 'voided' | 'replaced' | 'credit' | 'correction'} status
  * @property {Entry & {contained?: Entry[]}} claim the claim page adds the contained resources with their readings
  * @property {string} currency
  * @property {bigint} [charge]
@@ -36,7 +36,9 @@ import { sumCents, toCents } from './cents.js';
  * @property {Decision[]} decisions the payer's valid decisions
  * @property {(Decision & {request: string})[]} replacedPayments the payer's unreversed payments for the claims that this
  *   one replaces. `request` is the reference to their claim.
- * @property {{source: string, date: string, note: string, pending: boolean}[]} appeals
+ * @property {import('../billing/accounts.js').Appeal[]} appeals
+ * @property {import('../billing/accounts.js').Approval[]} approvals the lines that a prior authorization covers
+ * @property {Record<'code' | 'cause' | 'detail' | 'item', string>[]} flags the lines that conflict with a prior authorization
  * @property {boolean} isIncomplete whether the organization may lack entries of the claim
  */
 
@@ -154,16 +156,30 @@ export function claimTask(record, accounts, card, id) {
   const lines = openLines(claim.resource, charge, status === 'rest' ? decisions : []);
   return {
     status, claim, currency: row.currency, charge, lines, decisions,
-    replacedPayments: replacedPayments(record, account.claims, row), appeals: row.appeals, isIncomplete: account.incomplete,
+    replacedPayments: replacedPayments(record, account.claims, row), appeals: row.appeals, approvals: many(row.approvals), flags: many(row.flags), isIncomplete: account.incomplete,
   };
 }
 
 /**
- * Returns the decisions that the next decision reverses: the payments for replaced claims, and those under appeal.
+ * Returns the task of replacing the payer's own decisions without an appeal, or undefined if they cannot be replaced.
+ * Only the payer's own system can reverse an explanation of benefit.
+ *
+ * @type {(task: ClaimTask, payer: string) => ClaimTask | undefined}
+ */
+export function correctionOf(task, payer) {
+  const isOwn = task.decisions.length > 0 && task.decisions.every(({ entry }) => entry?.type === 'ClaimResponse' && entry.author === payer);
+  return isOwn && ['decided', 'rest'].includes(task.status) ? { ...task, status: 'correction', lines: openLines(task.claim.resource, task.charge, []) } : undefined;
+}
+
+/** Returns the valid decisions that the next decision replaces. @type {(task: ClaimTask) => Decision[]} */
+export const replacedDecisions = ({ status, decisions }) => (['appealed', 'correction'].includes(status) ? decisions : []);
+
+/**
+ * Returns the decisions that the next decision reverses: the payments for replaced claims, and the replaced decisions.
  *
  * @type {(task: ClaimTask) => (Decision & {request?: string})[]}
  */
-export const decisionsToReverse = (task) => [...task.replacedPayments, ...task.status === 'appealed' ? task.decisions : []];
+export const decisionsToReverse = (task) => [...task.replacedPayments, ...replacedDecisions(task)];
 
 /**
  * Returns what has happened to a claim since the user opened it, or undefined if the user's decision still applies.
@@ -174,7 +190,7 @@ export function conflictOf(shown, current) {
   if (!current) return 'changed';
   if (current.status === 'voided' || current.status === 'replaced' || current.status === 'pending') return current.status;
   const versions = (/** @type {ClaimTask} */ task) => task.decisions.map((each) => each.entry?.version).join();
-  if (current.status === 'decided' || versions(current) !== versions(shown)) return 'decided';
-  const state = (/** @type {ClaimTask} */ task) => [task.status, task.claim.version, ...task.replacedPayments.map((each) => each.entry?.version)].join();
+  if ((current.status === 'decided' && shown.status !== 'decided') || versions(current) !== versions(shown)) return 'decided';
+  const state = (/** @type {ClaimTask} */ task) => [task.status, task.claim.version, JSON.stringify(task.approvals), ...task.replacedPayments.map((each) => each.entry?.version)].join();
   return state(current) === state(shown) ? undefined : 'changed';
 }

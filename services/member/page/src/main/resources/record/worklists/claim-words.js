@@ -5,7 +5,7 @@ import { language } from '../words.js';
 /** @typedef {(value: string) => string} Phrase */
 
 const en = {
-  filters: { undecided: 'All waiting claims', unanswered: 'Without a decision', appealed: 'Appealed' },
+  filters: { undecided: 'All waiting claims', unanswered: 'Without a decision', appealed: 'Appealed', all: 'All claims, including decided ones' },
   queueStates: { submitted: 'New', reversed: 'Decision reversed', appealed: 'Appealed', rest: 'Partly decided' },
   noClaims: 'No claims are waiting for a decision.',
   payerUncertain: 'May be for another insurer',
@@ -49,7 +49,10 @@ const en = {
   appeals: 'Appeals',
   noAppealNote: 'The appeal has no note.',
   appealOpen: 'Open',
-  appealClosed: 'Closed',
+  hasApproval: 'Has a prior authorization',
+  /** @type {Phrase} */
+  approved: (number) => `Your organization has authorized this service${number && ` (${number})`}.`,
+  deniesApproved: 'You are denying an authorized service. If the reason contradicts the approval, the provider sees a finding about it.',
 
   proofOfCare: 'Proof of care',
   noCare: 'There is no proof of care. This claim does not refer to any recorded visit, procedure or prescription.',
@@ -63,6 +66,7 @@ const en = {
 
   decide: 'Decide claim',
   change: 'Change decision',
+  correct: 'Correct decision',
   uphold: 'Uphold decision',
   send: 'Send decision',
   changeHint: 'The earlier decision is reversed and replaced by this one. Enter the full amounts, not the difference.',
@@ -105,7 +109,7 @@ const en = {
 
 /** @type {typeof en} */
 const de = {
-  filters: { undecided: 'Alle wartenden Rechnungen', unanswered: 'Ohne Entscheidung', appealed: 'Mit Widerspruch' },
+  filters: { undecided: 'Alle wartenden Rechnungen', unanswered: 'Ohne Entscheidung', appealed: 'Mit Widerspruch', all: 'Alle Rechnungen, auch entschiedene' },
   queueStates: { submitted: 'Neu', reversed: 'Entscheidung zurückgenommen', appealed: 'Widerspruch', rest: 'Teilweise entschieden' },
   noClaims: 'Keine Rechnung wartet auf eine Entscheidung.',
   payerUncertain: 'Möglicherweise für einen anderen Kostenträger',
@@ -146,7 +150,9 @@ const de = {
   appeals: 'Widersprüche',
   noAppealNote: 'Der Widerspruch hat keine Begründung.',
   appealOpen: 'Offen',
-  appealClosed: 'Erledigt',
+  hasApproval: 'Mit Genehmigung',
+  approved: (number) => `Ihre Einrichtung hat diese Leistung genehmigt${number && ` (${number})`}.`,
+  deniesApproved: 'Sie lehnen eine genehmigte Leistung ab. Widerspricht der Grund der Genehmigung, erhält der Leistungserbringer einen Hinweis darauf.',
 
   proofOfCare: 'Leistungsnachweis',
   noCare: 'Es gibt keinen Leistungsnachweis. Diese Rechnung verweist auf keinen dokumentierten Kontakt, keinen Eingriff und keine Verordnung.',
@@ -157,6 +163,7 @@ const de = {
 
   decide: 'Rechnung entscheiden',
   change: 'Entscheidung ändern',
+  correct: 'Entscheidung korrigieren',
   uphold: 'Entscheidung bestätigen',
   send: 'Entscheidung senden',
   changeHint: 'Die bisherige Entscheidung wird zurückgenommen und durch diese ersetzt. Geben Sie die vollen Beträge ein, nicht die Differenz.',
@@ -171,7 +178,7 @@ const de = {
   denyAll: 'Alle offenen Beträge ablehnen',
   balanced: 'Ausgeglichen',
   totalPayment: (amount) => `Zahlung insgesamt: ${amount}`,
-  checkNumber: 'Scheck- oder Überweisungsnummer',
+  checkNumber: 'Scheck- oder Überweisungs\u00ADnummer',
   paymentDate: 'Zahlungsdatum',
   paysPatient: 'Die Zahlung geht an die versicherte Person statt an den Leistungserbringer',
   note: 'Hinweis an den Leistungserbringer',

@@ -1,6 +1,7 @@
 // The work list of the claims that wait for an insurer's decision.
 
 import { findingLines } from '../authorization/labels.js';
+import { labels } from '../chart/words.js';
 import { el } from '../element.js';
 import { link } from '../parts.js';
 import { formatDate } from '../format/time.js';
@@ -9,6 +10,7 @@ import { claimAddress } from './claim-details.js';
 import { claimPage } from './claim-page.js';
 import { words as claimWords } from './claim-words.js';
 import { filtered, PagedList, tableRow, withCursor } from './paged-list.js';
+import { providerName } from './provider.js';
 import { words } from './words.js';
 
 /** @typedef {import('./page.js').Context} Context */
@@ -16,19 +18,22 @@ import { words } from './words.js';
 
 const COLUMNS = [words.claim, words.patient, words.payer, words.date, words.status, words.billed];
 
-/** @type {(claim: Receivable) => keyof typeof claimWords.queueStates} */
-function waitsFor({ lists, state }) {
-  if (lists.includes('appealed')) return 'appealed';
-  return state === 'submitted' || state === 'reversed' ? state : 'rest';
+/** @type {(claim: Receivable, list: string) => string} */
+function stateOf({ lists, state }, list) {
+  const { queueStates } = claimWords;
+  if (lists.includes('appealed')) return queueStates.appealed;
+  if (state === 'submitted' || state === 'reversed') return queueStates[state];
+  return list === 'all' ? labels.claimStates[state] ?? state : queueStates.rest;
 }
 
-/** @type {(claim: Receivable, context: Context) => HTMLElement} */
-const row = (claim, { consortium }) => tableRow(COLUMNS, [
-  [link(claimWords.claimTitle(claim.number), claimAddress(claim.card, claim.entry)), el('small', {}, consortium.name(claim.author))],
+/** @type {(claim: Receivable, list: string, context: Context) => HTMLElement} */
+const row = (claim, list, context) => tableRow(COLUMNS, [
+  [link(claimWords.claimTitle(claim.number), claimAddress(claim.card, claim.entry)), el('small', {}, providerName(claim, context))],
   claim.patient || '–',
-  [consortium.name(claim.payer) || '–', !claim.payerMember && el('small', { class: 'remark' }, claimWords.payerUncertain)],
+  [context.consortium.name(claim.payer) || '–', !claim.payerMember && el('small', { class: 'remark' }, claimWords.payerUncertain)],
   [formatDate(claim.date), el('small', {}, words.daysOld(Number(claim.age)))],
-  [claimWords.queueStates[waitsFor(claim)], findingLines(claim.findings), claim.incomplete && el('small', { class: 'remark' }, words.incomplete)],
+  [stateOf(claim, list), Boolean(claim.approvals?.length) && el('small', {}, claimWords.hasApproval),
+    findingLines(claim.findings), claim.incomplete && el('small', { class: 'remark' }, words.incomplete)],
   claim.charge === undefined ? words.notStated : formatAmount(claim.charge, claim.currency ?? ''),
 ], words.billed);
 
@@ -39,7 +44,7 @@ const queue = (context) => filtered(claimWords.filters, (list) => new PagedList(
     // A member that is also a provider reads the claims to other payers. A claim to an unknown payer must not go unnoticed.
     return { items: receivables.filter((/** @type {Receivable} */ claim) => [context.organization, ''].includes(claim.payerMember)), next };
   },
-  render: (/** @type {Receivable} */ claim) => row(claim, context),
+  render: (/** @type {Receivable} */ claim) => row(claim, list, context),
   columns: COLUMNS,
   firstAmount: words.billed,
   empty: claimWords.noClaims,

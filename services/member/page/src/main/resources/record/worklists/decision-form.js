@@ -1,16 +1,16 @@
-// The forms in which a payer decides a claim, or upholds its decision after an appeal.
+// The forms in which a payer decides a claim, corrects its decision, or upholds its decision after an appeal.
 
 import { changeDialog, submission } from '../change.js';
 import { today } from '../editing/resources.js';
 import { el } from '../element.js';
 import { button, quiet } from '../parts.js';
 import { adjustmentGroups, adjustmentReasons } from '../format/adjustment-reasons.js';
-import { join } from '../format/json.js';
+import { join, lookup } from '../format/json.js';
 import { Problem } from '../server.js';
 import { centsText, formatCents, sumCents } from './cents.js';
-import { claimNumber, earlierPayers, serviceName } from './claim-details.js';
+import { authorizationNotes, claimNumber, concerns, earlierPayers, serviceName } from './claim-details.js';
 import { claimResponses } from './claim-responses.js';
-import { conflictOf } from './claim-task.js';
+import { replacedDecisions } from './claim-task.js';
 import { words } from './claim-words.js';
 import { AMOUNT_FIELDS, amountOf, checkDecision, initialValues, lineErrors, paymentOf, readDecision, restOf } from './decision.js';
 
@@ -21,10 +21,11 @@ import { AMOUNT_FIELDS, amountOf, checkDecision, initialValues, lineErrors, paym
  * @typedef {object} OpenClaim
  * @property {import('../view.js').View} view
  * @property {ClaimTask} task
- * @property {() => Promise<ClaimTask | undefined>} readAgain returns the current state of the claim
+ * @property {() => Promise<ReturnType<typeof import('./claim-task.js').conflictOf>>} findConflict reads the claim again
  */
 
 const MAX_NOTE_LENGTH = 1000;
+const CHANGE_REASONS = { appealed: 'appeal decided', correction: 'decision corrected' };
 
 /** @type {(label: string, attributes: Record<string, unknown>) => HTMLElement} */
 const input = (label, attributes) => el('label', {}, label, el('input', { type: 'text', autocomplete: 'off', ...attributes }));
@@ -47,6 +48,7 @@ const valuesIn = (element) => Object.fromEntries(controlsIn(element).map(({ name
 class LineFields {
   #status = el('p', { class: 'balance' });
   #reasons = el('div', { class: 'denial' });
+  #warning = el('div', { role: 'alert' });
   #task;
   #index;
   #initial;
@@ -65,8 +67,9 @@ class LineFields {
     const title = item ? `${item.sequence}. ${serviceName(item)}` : task.status === 'rest' ? words.undecidedRest : words.wholeClaim;
     this.element = el('fieldset', { class: 'line-fields', oninput: () => this.#update() },
       el('legend', {}, join(' · ', [title, charge !== undefined && formatCents(charge, task.currency)])),
+      authorizationNotes(task, item),
       el('div', { class: 'amounts' }, fields.map((field) => input(words.amounts[field], { name: `${field}-${index}`, inputmode: 'decimal', value: initial[`${field}-${index}`] }))),
-      this.#reasons,
+      this.#reasons, this.#warning,
       el('div', { class: 'line-actions' }, charge !== undefined && [button(words.payRest, () => this.addRest('paid')), button(words.denyRest, () => this.addRest('denied'))], this.#status));
     this.#update();
   }
@@ -94,6 +97,8 @@ class LineFields {
         codeList(words.reason, `reason-${index}`, adjustmentReasons, this.#initial[`reason-${index}`]));
     }
     this.#reasons.hidden = !isDenied;
+    const isContradicted = isDenied && this.#task.approvals.some(concerns(this.#task.lines[index].item));
+    if (isContradicted !== this.#warning.hasChildNodes()) this.#warning.replaceChildren(...isContradicted ? [el('p', { class: 'notice warning' }, words.deniesApproved)] : []);
     const error = lineErrors(this.#task, valuesIn(this.element), index)[0]?.[1];
     this.#status.textContent = error ?? `✓ ${words.balanced}`;
     this.#status.className = error ? 'balance remark' : 'balance right';
@@ -129,8 +134,8 @@ const noteField = () => el('label', {}, words.note, el('textarea', { name: 'note
  *
  * @type {(claim: OpenClaim, decisions: import('./claim-task.js').Decision[], values: Values) => Promise<import('../change.js').Submission>}
  */
-async function prepare({ view, task, readAgain }, decisions, { check = '', date = today(), note }) {
-  const conflict = conflictOf(task, await readAgain());
+async function prepare({ view, task, findConflict }, decisions, { check = '', date = today(), note }) {
+  const conflict = await findConflict();
   if (conflict) {
     view.refresh();
     throw Object.assign(new Problem(409), { message: words.conflicts[conflict] });
@@ -138,20 +143,19 @@ async function prepare({ view, task, readAgain }, decisions, { check = '', date 
   const { record, consortium } = view;
   const taken = new Set(record.entries.filter(({ card, type }) => card === task.claim.card && type === 'ClaimResponse').map(({ id }) => id));
   const responses = claimResponses(task, decisions, { payer: consortium.name(record.organization), check, date, note, now: new Date() }, taken);
-  return submission(view, task.claim.card, responses, task.status === 'appealed' ? 'appeal decided' : 'claim decided', { areNew: true });
+  return submission(view, task.claim.card, responses, lookup(CHANGE_REASONS, task.status) ?? 'claim decided', { areNew: true });
 }
 
 /** @param {OpenClaim} claim */
 export function openDecisionForm(claim) {
   const { task } = claim;
-  const isAppeal = task.status === 'appealed';
   const initial = initialValues(task);
   const lines = task.lines.map((_, index) => new LineFields(task, index, initial));
   const total = el('p', { class: 'state' });
   const showTotal = () => { total.textContent = words.totalPayment(formatCents(paymentOf(task, valuesIn(fields)), task.currency)); };
   const forAll = (/** @type {'paid' | 'denied'} */ field) => () => lines.forEach((line) => line.addRest(field));
   const fields = el('div', { class: 'fields decision', onchange: (/** @type {Event} */ event) => shareReason(fields, event) },
-    heading(claim), isAppeal && quiet(words.changeHint), reversalNotice(task),
+    heading(claim), replacedDecisions(task).length > 0 && quiet(words.changeHint), reversalNotice(task),
     lines.length > 1 && el('div', { class: 'line-actions' }, button(words.payAll, forAll('paid')), button(words.denyAll, forAll('denied'))),
     lines.map((line) => line.element), total,
     el('div', { class: 'field-row' }, input(words.checkNumber, { name: 'check' }), input(words.paymentDate, { name: 'date', type: 'date', value: today(), max: '9999-12-31', required: true })),
@@ -166,7 +170,7 @@ export function openDecisionForm(claim) {
   showTotal();
   const untouched = JSON.stringify(valuesIn(fields));
   changeDialog(claim.view, {
-    title: isAppeal ? words.change : words.decide,
+    title: lookup({ appealed: words.change, correction: words.correct }, task.status) ?? words.decide,
     submit: words.send,
     fields,
     isEdited: () => JSON.stringify(valuesIn(fields)) !== untouched,

@@ -2,7 +2,7 @@
 // its kind and the line's index, such as `paid-0`.
 
 import { centsText, formatCents, parseCents, sumCents } from './cents.js';
-import { decisionsToReverse } from './claim-task.js';
+import { decisionsToReverse, replacedDecisions } from './claim-task.js';
 import { words } from './claim-words.js';
 
 /** @typedef {import('./claim-task.js').ClaimTask} ClaimTask */
@@ -54,7 +54,8 @@ export function lineErrors(task, values, index) {
 
 /** @type {(task: ClaimTask, values: Values) => Record<string, string | false>} */
 export function checkDecision(task, values) {
-  const reversed = sumCents(decisionsToReverse(task).map((each) => each.paid));
+  // The reversal of a payment to one payee does not pay the other one.
+  const reversed = sumCents(decisionsToReverse(task).filter((each) => Boolean(each.paysPatient) === Boolean(values.paysPatient)).map((each) => each.paid));
   const check = values.check ?? '';
   return {
     ...Object.fromEntries(task.lines.flatMap((_, index) => lineErrors(task, values, index))),
@@ -100,14 +101,15 @@ function lineValues(decided, index) {
 }
 
 /**
- * Returns the values with which the form starts: those of the appealed decision, and otherwise none.
+ * Returns the values with which the form starts: those of the replaced decision, and otherwise none.
  *
  * @type {(task: ClaimTask) => Values}
  */
-export function initialValues({ status, lines, decisions }) {
-  const appealed = status === 'appealed' ? decisions : [];
-  const decidedLines = appealed.flatMap((each) => each.lines);
-  const whole = [...appealed, ...decidedLines.map((line) => ({ ...line, paid: 0n }))];
+export function initialValues(task) {
+  const { lines } = task;
+  const replaced = replacedDecisions(task);
+  const decidedLines = replaced.flatMap((each) => each.lines);
+  const whole = [...replaced, ...decidedLines.map((line) => ({ ...line, paid: 0n }))];
   return Object.fromEntries(lines.flatMap(({ item }, index) => lineValues(
     item && lines.length > 1 ? decidedLines.filter(({ sequence }) => sequence === item.sequence) : whole, index)));
 }

@@ -4,7 +4,7 @@ import { el } from '../element.js';
 import { button, dialog, link, quiet } from '../parts.js';
 import { formatInstant } from '../format/time.js';
 import { words as shared } from '../words.js';
-import { linkCursor, PagedList, problemNotice, withCursor } from './paged-list.js';
+import { linkCursor, PagedList, withCursor, writeProblemNotice } from './paged-list.js';
 import { words } from './words.js';
 
 /** @typedef {import('./page.js').Context} Context */
@@ -36,12 +36,12 @@ function openReview(emergency, context, onReviewed) {
   const submit = async (/** @type {Event} */ event) => {
     event.preventDefault();
     save.disabled = true;
+    box.onclose = onReviewed;
     try {
       await context.server.ask(`/v1/emergencies/${emergency.number}/review`, { method: 'POST', body: { note: note.value } });
       box.close();
-      onReviewed();
     } catch (problem) {
-      status.replaceChildren(problemNotice(problem));
+      status.replaceChildren(writeProblemNotice(problem));
       save.disabled = false;
     }
   };

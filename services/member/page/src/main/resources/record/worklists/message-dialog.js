@@ -8,7 +8,7 @@ import { sleep } from '../server.js';
 import { words as shared } from '../words.js';
 import { assignmentForm } from './assignment.js';
 import { editableMessage } from './message-text.js';
-import { problemNotice } from './paged-list.js';
+import { problemNotice, writeProblemNotice } from './paged-list.js';
 import { words } from './words.js';
 
 /** @typedef {import('./page.js').Context} Context */
@@ -164,14 +164,14 @@ export async function openMessage(message, context, refresh) {
       send.disabled = await showDelivery(path, await context.server.send(`${path}/resend`, { method: 'POST', body: stored }), context, status);
       reason.replaceChildren();
     } catch (problem) {
-      status.replaceChildren(problemNotice(problem));
+      status.replaceChildren(writeProblemNotice(problem));
       send.disabled = false;
     }
   };
   const assign = async (/** @type {URLSearchParams} */ query) => {
     close.focus();
-    const response = await context.server.send(`${path}/assign?${query}`, { method: 'POST' });
     box.onclose = refresh;
+    const response = await context.server.send(`${path}/assign?${query}`, { method: 'POST' });
     send.disabled = true;
     reason.replaceChildren();
     status.replaceChildren(el('p', { role: 'status' }, shared.wait));
@@ -203,7 +203,7 @@ export function confirmDiscard(message, { server }, refresh) {
       const outcome = erased?.state === 'delivered' ? el('p', { class: 'notice', role: 'alert' }, words.discardedTooLate) : el('p', { class: 'right', role: 'status' }, words.discarded);
       status.replaceChildren(el('div', {}, outcome, partlyApplied(response)));
     } catch (problem) {
-      status.replaceChildren(problemNotice(problem));
+      status.replaceChildren(writeProblemNotice(problem));
       confirm.disabled = false;
     }
   }));

@@ -44,6 +44,13 @@ export function problemNotice(problem, retry) {
 }
 
 /**
+ * Describes the failure of a request that changes something. Without a response, the change may have been made.
+ *
+ * @type {(problem: any) => HTMLElement}
+ */
+export const writeProblemNotice = (problem) => (problem.status === 0 ? el('div', { class: 'alarm', role: 'alert' }, el('p', {}, words.unconfirmed)) : problemNotice(problem));
+
+/**
  * Returns a filter, followed by the list for the selected value.
  *
  * @param {Record<string, string>} labels the label of each value; the first value is selected

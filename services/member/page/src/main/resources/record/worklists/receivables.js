@@ -1,6 +1,7 @@
 // The work list of claims that are not settled, with totals for each currency.
 
 import { findingLines } from '../authorization/labels.js';
+import { words as billingWords } from '../billing/words.js';
 import { labels } from '../chart/words.js';
 import { el } from '../element.js';
 import { link } from '../parts.js';
@@ -9,6 +10,7 @@ import { formatDate } from '../format/time.js';
 import { group } from '../record.js';
 import { formatAmount, parseDecimals, sum } from './amounts.js';
 import { filtered, PagedList, tableRow, withCursor } from './paged-list.js';
+import { providerName } from './provider.js';
 import { words } from './words.js';
 
 /** @typedef {import('./page.js').Context} Context */
@@ -18,18 +20,20 @@ import { words } from './words.js';
  *
  * @typedef {Record<'card' | 'patient' | 'claim' | 'entry' | 'number' | 'author' | 'payer' | 'payerMember' | 'date' | 'age' | 'state'
  *   | 'paid' | 'balance' | 'payerBalance' | 'patientBalance', string>
- *   & {currency?: string, charge?: string, incomplete: boolean, lists: string[], findings: string[], adjustments: {group: string, reason: string}[]}} Receivable
+ *   & {provider?: string, appealOutcome?: import('../billing/accounts.js').Appeal['outcome'], approvals?: import('../billing/accounts.js').Approval[],
+ *   currency?: string, charge?: string, incomplete: boolean, lists: string[], findings: string[], adjustments: {group: string, reason: string}[]}} Receivable
  */
 
 const COLUMNS = [words.patient, words.claim, words.payer, words.date, words.status, words.billed, words.paid, words.payerOwes, words.patientOwes, words.balance];
 
 /** @type {(claim: Receivable) => unknown[]} */
-function status({ state, lists, adjustments, findings, incomplete }) {
+function status({ state, lists, appealOutcome, adjustments, findings, incomplete }) {
   const unusual = adjustments.filter((adjustment) => !isRoutineReason(adjustment));
   const reasons = state === 'denied' && unusual.length === 0 ? adjustments : unusual;
   return [
     labels.claimStates[state] ?? state,
     lists.includes('appealed') && [' ', el('span', { class: 'label' }, words.receivableFilters.appealed)],
+    appealOutcome && appealOutcome !== 'pending' && el('small', {}, billingWords.afterAppeal(billingWords.appealOutcomes[appealOutcome])),
     reasons.map(({ group, reason }) => el('small', {}, describeReason(group, reason))),
     findingLines(findings),
     incomplete && el('small', { class: 'remark' }, words.incomplete),
@@ -37,13 +41,13 @@ function status({ state, lists, adjustments, findings, incomplete }) {
 }
 
 /** @type {(claim: Receivable, context: Context) => HTMLElement} */
-function row(claim, { consortium }) {
+function row(claim, context) {
   const amount = (/** @type {string} */ value) => formatAmount(value, claim.currency ?? '');
   const ifCharged = (/** @type {string} */ value) => (claim.charge === undefined ? words.notStated : amount(value));
   return tableRow(COLUMNS, [
     link(claim.patient || words.openRecord, `?${new URLSearchParams({ card: claim.card, tab: 'billing', claim: claim.entry })}`),
-    [claim.number || '–', el('small', {}, consortium.name(claim.author))],
-    consortium.name(claim.payer) || '–',
+    [claim.number || '–', el('small', {}, providerName(claim, context))],
+    context.consortium.name(claim.payer) || '–',
     [formatDate(claim.date), el('small', {}, words.daysOld(Number(claim.age)))],
     status(claim),
     ifCharged(claim.charge ?? ''),

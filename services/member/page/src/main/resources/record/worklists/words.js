@@ -25,6 +25,8 @@ const en = {
   notForRole: 'This list is for organizations with another role.',
   needsScope: (/** @type {string} */ scope) => `This list requires the permission “${scope}”. Ask your administrator.`,
   noGateway: 'No gateway is connected, so its messages cannot be listed here. An administrator can connect one with the setting “auth.gateway.url”.',
+  unnamedProvider: (/** @type {string} */ author) => `Provider not named, sent by ${author}`,
+  unconfirmed: 'The service did not confirm the request, so it may have been carried out. Try again to find out.',
   problems: {
     forbidden: 'You do not have permission for this.',
     'person-required': 'This requires a personal account.',
@@ -39,7 +41,7 @@ const en = {
     erased: 'The message has been erased.',
     'withdrawal-pending': 'The message is still being processed. Try again in a moment.',
     'withdrawal-too-late': 'The message has already been added to the record.',
-    'already-reviewed': 'Somebody else has already reviewed this access.',
+    'already-reviewed': 'This access has already been reviewed.',
   },
   /** @type {(shown: number, hasMore: boolean, total?: number) => string} */
   count: (shown, hasMore, total) => {
@@ -148,6 +150,8 @@ const de = {
   notForRole: 'Diese Liste ist für Einrichtungen mit einer anderen Rolle.',
   needsScope: (scope) => `Für diese Liste ist die Berechtigung „${scope}“ nötig. Wenden Sie sich an Ihre Administration.`,
   noGateway: 'Es ist kein Gateway angebunden, daher können hier keine Nachrichten angezeigt werden. Die Administration kann es mit der Einstellung „auth.gateway.url“ anbinden.',
+  unnamedProvider: (author) => `Leistungserbringer nicht genannt, gesendet von ${author}`,
+  unconfirmed: 'Der Dienst hat die Anfrage nicht bestätigt. Möglicherweise wurde sie ausgeführt. Versuchen Sie es erneut, um das zu klären.',
   problems: {
     forbidden: 'Dafür fehlt Ihnen die Berechtigung.',
     'person-required': 'Dafür ist ein persönliches Benutzerkonto nötig.',
@@ -162,7 +166,7 @@ const de = {
     erased: 'Die Nachricht wurde gelöscht.',
     'withdrawal-pending': 'Die Nachricht wird noch verarbeitet. Versuchen Sie es gleich noch einmal.',
     'withdrawal-too-late': 'Die Nachricht wurde bereits in die Akte übernommen.',
-    'already-reviewed': 'Dieser Zugriff wurde bereits von einer anderen Person geprüft.',
+    'already-reviewed': 'Dieser Zugriff wurde bereits geprüft.',
   },
   count: (shown, hasMore, total) => {
     if (!hasMore || total === shown) return shown === 1 ? '1 Eintrag' : `${number(shown)} Einträge`;

@@ -1,15 +1,11 @@
 package health.countersign.accounts.account;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import health.countersign.accounts.claim.ClaimDecision;
 import health.countersign.accounts.claim.ClaimState;
-import health.countersign.fhir.value.TimeRange;
 import java.math.BigDecimal;
-import java.time.Instant;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /**
  * Derives the summary of a claim from the postings of its account.
@@ -34,7 +30,7 @@ record ClaimSummarizer(PostingJournal journal, BilledClaim claim, List<BilledCla
                 journal.credited(own, Posting.Kind.ADJUSTMENT),
                 balances,
                 claim.leadingDecisions(),
-                appeals(),
+                new AppealReader(claim, balance(own).add(balance(later)).signum() > 0).read(),
                 isUnderpaid(),
                 isResolved());
     }
@@ -80,31 +76,6 @@ record ClaimSummarizer(PostingJournal journal, BilledClaim claim, List<BilledCla
     private boolean hasWriteOff() {
         return claim.payments().stream()
                 .anyMatch(payment -> payment.is(PostingType.WRITE_OFF) && !payment.isWithdrawn());
-    }
-
-    private List<ClaimSummary.Appeal> appeals() {
-        boolean isOpen = balance(List.of(claim)).add(balance(later)).signum() > 0;
-        return claim.payments().stream()
-                .filter(payment -> payment.is(PostingType.APPEAL) && !payment.isWithdrawn())
-                .map(appeal -> new ClaimSummary.Appeal(appeal.source(), appeal.note(), isOpen && !isAnswered(appeal)))
-                .toList();
-    }
-
-    /** An appeal that names no response is answered by any decision that arrives after it. */
-    private boolean isAnswered(ReportedPayment appeal) {
-        Stream<JsonNode> valid = claim.decisionsByPayer().stream()
-                .flatMap(decisions -> claim.withinCharge(decisions).stream())
-                .map(ClaimDecision::response);
-        return appeal.responseId().isEmpty()
-                ? valid.anyMatch(response ->
-                        arrival(response).isAfter(arrival(appeal.version().resource())))
-                : valid.noneMatch(response -> response.path("id").asText().equals(appeal.responseId()));
-    }
-
-    private static Instant arrival(JsonNode resource) {
-        return TimeRange.of(resource.at("/meta/lastUpdated"))
-                .map(TimeRange::earliest)
-                .orElse(Instant.MIN);
     }
 
     private BigDecimal payersOwe() {

@@ -35,13 +35,6 @@ public record ClaimSummary(
         List<Appeal> appeals,
         boolean isUnderpaid,
         boolean isResolved) {
-    /**
-     * A provider's appeal against a decision.
-     *
-     * @param isPending whether the appealed decision is still valid, and an amount is still open
-     */
-    public record Appeal(PostingSource source, String note, boolean isPending) {}
-
     public ClaimSummary {
         balances = Map.copyOf(balances);
         decisions = List.copyOf(decisions);

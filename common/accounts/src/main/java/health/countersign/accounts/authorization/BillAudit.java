@@ -9,13 +9,18 @@ import java.util.Map;
  *
  * @param bills the valid Claims that state each authorization's number or use its approval, by the authorization's id
  * @param denials the responses that deny those services as not authorized or not necessary, rightly or wrongly
+ * @param approvals the items that an approval covers, by the id of their bill
  */
 public record BillAudit(
-        List<AuthorizationFinding> findings, Map<String, List<JsonNode>> bills, Map<String, List<JsonNode>> denials) {
+        List<AuthorizationFinding> findings,
+        Map<String, List<JsonNode>> bills,
+        Map<String, List<JsonNode>> denials,
+        Map<String, List<ApprovedLine>> approvals) {
     public BillAudit {
         findings = List.copyOf(findings);
         bills = Map.copyOf(bills);
         denials = Map.copyOf(denials);
+        approvals = Map.copyOf(approvals);
     }
 
     public List<AuthorizationFinding> findingsOf(Authorization authorization) {

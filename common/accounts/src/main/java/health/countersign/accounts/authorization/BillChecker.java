@@ -32,12 +32,24 @@ final class BillChecker {
     private final List<AuthorizationFinding> findings = new ArrayList<>();
     private final Map<String, List<JsonNode>> bills = new HashMap<>();
     private final Map<String, List<JsonNode>> denialResponses = new HashMap<>();
+    private final Map<String, List<ApprovedLine>> approvals = new HashMap<>();
 
     /** A number, a provider or a health plan at one payer. Two payers can issue the same number. */
     private record PayerKey(String payer, String value) {}
 
     /** The approvals that cover a line. They are exact if they state the line's code. */
-    private record Coverage(ItemAllowance allowance, List<Grant> grants, boolean isExact) {}
+    private record Coverage(ItemAllowance allowance, List<Grant> grants, boolean isExact) {
+        Cause cause(BilledLine line) {
+            Cause exact = line.numbers().isEmpty() ? Cause.NUMBER_OMITTED : Cause.APPROVED;
+            return isExact ? exact : Cause.APPROVED_IN_GENERAL;
+        }
+
+        ApprovedLine approve(BilledLine line) {
+            String number =
+                    grants.getLast().decision().numbers().stream().findFirst().orElse("");
+            return new ApprovedLine(line.sequence(), allowance.authorization().id(), cause(line), number);
+        }
+    }
 
     private record CheckedLine(BilledLine line, List<ItemAllowance> candidates, Optional<Coverage> coverage) {
         /** Returns the authorizations whose number the line states, or else the one whose approval it uses. */
@@ -75,7 +87,7 @@ final class BillChecker {
                             .ifPresent(billedPlans::add));
             validBills().forEach(bill -> payerOf.apply(bill).ifPresent(payer -> checkBill(bill, payer)));
         }
-        return new BillAudit(findings, bills, denialResponses);
+        return new BillAudit(findings, bills, denialResponses, approvals);
     }
 
     /** Returns the bills in the order of their arrival. A correction takes the position of the bill it replaces. */
@@ -117,6 +129,11 @@ final class BillChecker {
                             () -> reportExceeded(each, hasRequestedService));
         }
         collectHistory(bill, lines, denials);
+        approvals.put(
+                bill.path("id").asText(),
+                lines.stream()
+                        .flatMap(each -> each.coverage().map(coverage -> coverage.approve(each.line())).stream())
+                        .toList());
     }
 
     private void collectHistory(JsonNode bill, List<CheckedLine> lines, DenialFinder denials) {
@@ -189,9 +206,7 @@ final class BillChecker {
         boolean contradicts =
                 coverage.isExact() || (hasNumber && denial.reason().equals(Denial.AUTHORIZATION_ABSENT));
         if (wasApproved && contradicts) {
-            Cause exact = hasNumber ? Cause.APPROVED : Cause.NUMBER_OMITTED;
-            Cause cause = coverage.isExact() ? exact : Cause.APPROVED_IN_GENERAL;
-            findings.add(finding(coverage.allowance(), cause, line, Optional.of(denial)));
+            findings.add(finding(coverage.allowance(), coverage.cause(line), line, Optional.of(denial)));
         }
     }
 

@@ -31,6 +31,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -297,6 +298,78 @@ class WorkListsIT {
         assertThat(page.locator("main")).containsText("requires the permission “audit:read”");
         open(HOSPITAL, "nothing");
         assertThat(page.locator("main")).containsText("There is no work list named “nothing”.");
+    }
+
+    @Test
+    void messageIsResentAssignedOrDiscardedOnce() throws Exception {
+        refuse("T1", "4730");
+        compete(HOSPITAL, "messages", "Resend", "already been delivered", () -> {
+            page.locator("li:has-text('T1 ') button").first().click();
+            Locator text = page.getByLabel("Message text");
+            text.fill(text.inputValue().replace("Okafor^Ben||19610507", "Weber^Ann||19800203"));
+        });
+        refuse("T2", "4731");
+        compete(
+                HOSPITAL,
+                "messages",
+                "Discard message",
+                "discarded|erased",
+                () -> page.locator("li:has-text('T2 ')").getByText("Discard").click());
+        call(gateways.api(HOSPITAL).resolve("/v1/documents"), HOSPITAL, "POST", """
+                <ClinicalDocument xmlns="urn:hl7-org:v3"><id root="2.999.5" extension="LETTER-2"/>
+                <recordTarget><patientRole><patient><birthTime value="19800203"/></patient></patientRole></recordTarget>
+                </ClinicalDocument>""");
+        eventually(() -> messages("list").is(ExitCode.OK, "patient-unidentified"));
+        compete(HOSPITAL, "messages", "Assign to Ann Weber", "already been (assigned|delivered)", () -> {
+            click("Assign or correct");
+            page.getByLabel("Name, date of birth or identifier").fill("4730");
+            click("Find patient");
+        });
+    }
+
+    @Test
+    void emergencyIsReviewedAndAChangeIsResubmittedOnce() throws Exception {
+        register("4732");
+        service(HOSPITAL, "POST", "/v1/cards/" + card("4732") + "/emergency", "{\"reason\": \"Found unresponsive\"}");
+        compete(HOSPITAL, "emergencies", "Mark as reviewed", "This access has already been reviewed", () -> {
+            click("Review");
+            page.getByLabel("Review note").fill("Confirmed");
+        });
+        bill("4732", "SEK", 71.5, 17.5);
+        until(() -> service(BILLING, "GET", "/v1/failed-changes", "").contains("SEK"));
+        compete(BILLING, "changes", "Resubmit", "Saved\\.|Someone else", () -> {
+            click("Correct and resubmit");
+            page.locator("dialog input").last().fill("71.5");
+        });
+        assertThat(page.locator("dialog")).containsText("Someone else has changed this entry.");
+    }
+
+    /** Fills in a form twice. The first user loses the response and tries again, and then the second user submits. */
+    private void compete(OrganizationId organization, String list, String button, String outcome, Runnable fill) {
+        open(organization, list);
+        fill.run();
+        Page late = page;
+        page = null;
+        open(organization, list);
+        fill.run();
+        page.route(
+                url -> url.matches(".*/(resend|review|changes|assign\\?.*|messages/\\w+)"),
+                route -> {
+                    route.fetch();
+                    route.abort();
+                },
+                new Page.RouteOptions().setTimes(1));
+        page.locator("dialog button:has-text('" + button + "')").click();
+        assertThat(page.locator("dialog")).containsText(Pattern.compile("did not confirm|It is not known whether"));
+        for (Page each : List.of(page, late)) {
+            each.locator("dialog button:has-text('" + button + "')").click();
+            assertThat(each.locator("dialog :is(.alarm, .outcome, [role=status])")
+                            .filter(new Locator.FilterOptions().setHasText(Pattern.compile(outcome)))
+                            .first())
+                    .isVisible();
+        }
+        closePage();
+        page = late;
     }
 
     private void checkAccessibility(String view) throws IOException {

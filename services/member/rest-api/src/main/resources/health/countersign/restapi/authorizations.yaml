@@ -23,6 +23,7 @@ Authorization:
     request: {type: string, description: "The latest request, to which a decision refers.", example: Claim/17}
     identifier: {type: string, description: The sender's identifier of the first request.}
     author: {$ref: "#/components/schemas/OrganizationId"}
+    provider: {type: string, description: The name or else the identifier of the request's provider. It can be empty.}
     payer: {type: string, description: The payer's name.}
     payerMember: {type: string, description: The member that decides.}
     services: {type: array, items: {type: string}, description: The requested codes or ranges of codes.}
@@ -104,6 +105,18 @@ AuthorizationFindings:
   description: The current results of checking bills and denials against the prior authorizations.
   type: array
   items: {type: string, enum: [authorization-exceeded, authorization-ignored]}
+
+AuthorizationApprovals:
+  description: The billed items that a prior authorization covers.
+  type: array
+  items:
+    type: object
+    required: [item, authorization, cause, number]
+    properties:
+      item: {type: integer, description: The sequence number of the bill's item.}
+      authorization: {type: string, description: The id of the authorization.}
+      cause: {type: string, enum: [approved, approved-in-general, number-omitted]}
+      number: {type: string, description: The authorization number. It can be empty.}
 
 AuthorizationFlags:
   description: The billed items that have a finding.

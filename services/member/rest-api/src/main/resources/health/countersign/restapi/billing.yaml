@@ -25,6 +25,9 @@ Receivables:
           claim: {type: string, example: Claim/17}
           entry: {type: string, description: The id of the claim on its card.}
           account: {type: string, description: The id of the claim's account.}
+          provider: {type: string, description: The name or else the identifier of the claim's provider. It can be empty.}
+          appealOutcome: {$ref: "#/components/schemas/AppealOutcome"}
+          approvals: {$ref: "#/components/schemas/AuthorizationApprovals"}
           payer: {type: string}
           payerMember: {type: string, description: The member that adjudicates the claim. It is empty if none does.}
           state: {$ref: "#/components/schemas/ClaimState"}
@@ -107,6 +110,7 @@ AccountClaim:
     adjustments: {$ref: "#/components/schemas/ClaimAdjustments"}
     findings: {$ref: "#/components/schemas/AuthorizationFindings"}
     flags: {$ref: "#/components/schemas/AuthorizationFlags"}
+    approvals: {$ref: "#/components/schemas/AuthorizationApprovals"}
     confidential: {type: boolean, description: Whether the claim concerns confidential care.}
     sources:
       description: The claim's responses and payments, each with its card and its id on that card.
@@ -149,6 +153,15 @@ AccountClaim:
           date: {type: string}
           note: {type: string}
           pending: {type: boolean, description: Whether the appealed decision is still valid and an amount is open.}
+          outcome: {$ref: "#/components/schemas/AppealOutcome"}
+          responses: {type: array, items: {type: string}, description: The decisions with which the payer has answered.}
+          paidBefore: {type: number, description: The payer's payment before its answer. Missing without an answer.}
+          paid: {type: number, description: The payer's payment after its answer. Missing without an answer.}
+
+AppealOutcome:
+  description: The outcome of an appeal. A row of receivables has that of its claim's latest appeal, if there is one.
+  type: string
+  enum: [pending, upheld, changed, reversed, closed]
 
 Posting:
   description: One change to the amounts in an account.

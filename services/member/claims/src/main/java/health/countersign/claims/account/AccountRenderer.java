@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.DecimalNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.accounts.account.Account;
+import health.countersign.accounts.account.Appeal;
 import health.countersign.accounts.account.ClaimSummary;
 import health.countersign.accounts.account.Debt;
 import health.countersign.accounts.account.Debtor;
@@ -14,6 +15,7 @@ import health.countersign.accounts.claim.Adjustment;
 import health.countersign.accounts.claim.ClaimDecision;
 import health.countersign.accounts.claim.Settlement;
 import health.countersign.claims.authorization.AuthorizationFlags;
+import health.countersign.claims.patient.AccountSourceRenderer;
 import health.countersign.claims.patient.PatientClaims;
 import health.countersign.store.entry.CurrentResourceVersion;
 import java.math.BigDecimal;
@@ -82,6 +84,7 @@ record AccountRenderer(
         addAmounts(row, claim);
         row.set("findings", AuthorizationFlags.codes(flags.onBill(claim.id())));
         row.set("flags", AuthorizationFlags.details(flags.onBill(claim.id())));
+        row.set("approvals", flags.approvalsOf(claim.id()));
         ArrayNode responses = row.putArray("responses");
         claim.decisions().stream()
                 .map(ClaimDecision::response)
@@ -91,12 +94,21 @@ record AccountRenderer(
         claim.decisions().forEach(decision -> addDecision(decisions.addObject(), decision));
         putAmount(row, "undecidedRest", claim.undecidedRest());
         ArrayNode appeals = row.putArray("appeals");
-        claim.appeals()
-                .forEach(appeal -> appeals.addObject()
-                        .put("source", appeal.source().reference())
-                        .put("date", appeal.source().date())
-                        .put("note", appeal.note())
-                        .put("pending", appeal.isPending()));
+        claim.appeals().forEach(appeal -> addAppeal(appeals.addObject(), appeal));
+    }
+
+    private static void addAppeal(ObjectNode node, Appeal appeal) {
+        node.put("source", appeal.source().reference())
+                .put("date", appeal.source().date())
+                .put("note", appeal.note())
+                .put("pending", appeal.isPending())
+                .put("outcome", appeal.outcome().wire());
+        ArrayNode responses = node.putArray("responses");
+        appeal.answers().forEach(answer -> responses.add(AccountSourceRenderer.reference(answer.response())));
+        if (!responses.isEmpty()) {
+            putAmount(node, "paidBefore", Appeal.paid(appeal.before()));
+            putAmount(node, "paid", Appeal.paid(appeal.after()));
+        }
     }
 
     private static void addDecision(ObjectNode node, ClaimDecision decision) {

@@ -11,6 +11,7 @@ import health.countersign.claims.authorization.PatientAuthorizations;
 import health.countersign.claims.patient.AccountSourceRenderer;
 import health.countersign.claims.patient.BlockedPaymentDetector;
 import health.countersign.claims.patient.PatientClaims;
+import health.countersign.claims.patient.ProviderNameReader;
 import health.countersign.claims.patient.ReceivableList;
 import health.countersign.domain.CardId;
 import health.countersign.domain.OrganizationId;
@@ -144,28 +145,34 @@ public record BillingReport(LocalMember self, ResourceAccessPolicy access, Local
                     .filter(summary -> list.includes(summary, isPastDue))
                     .ifPresent(summary -> {
                         String member = payerMember(entry, claim);
+                        String account =
+                                claims.book().account(claim).orElseThrow().id();
                         ObjectNode row = row(
                                         card, patient, claim, claims.loader().author(claim), date)
                                 .put("incomplete", isUncertain.test(claim, summary))
                                 .put("claim", "Claim/" + entry.name())
                                 .put("entry", entry.id())
-                                .put(
-                                        "account",
-                                        claims.book()
-                                                .account(claim)
-                                                .orElseThrow()
-                                                .id())
+                                .put("account", account)
                                 .put("payer", payerName(claim, member))
-                                .put("payerMember", member);
+                                .put("payerMember", member)
+                                .put("provider", new ProviderNameReader(access).of(card, claim));
                         Stream.of(ReceivableList.values())
                                 .filter(each -> each.isNamedInRows() && each.includes(summary, isPastDue))
                                 .map(ReceivableList::wire)
                                 .forEach(row.putArray("lists")::add);
-                        row.set("findings", AuthorizationFlags.codes(flags.onBill(entry.name())));
+                        addHistory(row, summary, flags);
                         rows.add(AccountRenderer.addAmounts(row, summary));
                     });
         }
         return rows;
+    }
+
+    private static void addHistory(ObjectNode row, ClaimSummary claim, AuthorizationFlags flags) {
+        row.set("findings", AuthorizationFlags.codes(flags.onBill(claim.id())));
+        row.set("approvals", flags.approvalsOf(claim.id()));
+        if (!claim.appeals().isEmpty()) {
+            row.put("appealOutcome", claim.appeals().getLast().outcome().wire());
+        }
     }
 
     /** Returns the lists on which each claim of a card is now, or will be once it is past due, by the claim's id. */

@@ -31,6 +31,19 @@ public final class AuthorizationFlags {
         return byBill.getOrDefault(id, List.of());
     }
 
+    /** Returns the items of the Claim with this FHIR id that an approval covers. */
+    public ArrayNode approvalsOf(String id) {
+        ArrayNode rows = JsonNodeFactory.instance.arrayNode();
+        audit.approvals()
+                .getOrDefault(id, List.of())
+                .forEach(line -> rows.addObject()
+                        .put("item", line.item())
+                        .put("authorization", line.authorization())
+                        .put("cause", line.cause().wire())
+                        .put("number", line.number()));
+        return rows;
+    }
+
     /** Returns the distinct codes of findings, in alphabetical order. */
     public static ArrayNode codes(List<AuthorizationFinding> findings) {
         ArrayNode codes = JsonNodeFactory.instance.arrayNode();

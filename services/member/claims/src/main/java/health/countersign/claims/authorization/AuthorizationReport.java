@@ -12,6 +12,7 @@ import health.countersign.accounts.authorization.Deadline;
 import health.countersign.claims.patient.AccountSourceRenderer;
 import health.countersign.claims.patient.BlockedPaymentDetector;
 import health.countersign.claims.patient.PatientClaims;
+import health.countersign.claims.patient.ProviderNameReader;
 import health.countersign.domain.CardId;
 import health.countersign.member.access.PatientNameReader;
 import health.countersign.member.access.ResourceAccessPolicy;
@@ -106,6 +107,7 @@ public record AuthorizationReport(LocalMember self, ResourceAccessPolicy access)
                 .put("request", "Claim/" + authorization.latestRequest().id())
                 .put("identifier", first.at("/identifier/0/value").asText())
                 .put("author", authorization.requester())
+                .put("provider", new ProviderNameReader(access).of(entry.card(), first))
                 .put("payer", first.at("/insurer/display").asText(authorization.payer()))
                 .put("payerMember", authorization.payer())
                 .put("state", authorization.state().wire())

@@ -59,6 +59,18 @@ class AuthorizationTimelineTest extends AuthorizationReportTestBase {
     }
 
     @Test
+    void payerSeesWhichBillsItHasAuthorizedBeforeItDecides() {
+        decide("q1", "A1", 30);
+        billMri("c1", "2026-03-02");
+        billMri("beyond", "2026-03-03");
+
+        JsonNode accounts = query(INSURER, report -> accountsOf(report, card));
+        assertThat(accounts.findValues("approvals"))
+                .map(approvals -> values(approvals.path(0), "item", "cause", "number"))
+                .containsExactlyInAnyOrder("1 approved PA7", "- - -");
+    }
+
+    @Test
     void justifiedDenialIsOnTheTimelineToo() {
         decide("q1", "A1", 30);
         billMri("c1", "2026-03-02");

@@ -15,6 +15,11 @@ public record PatientNameReader(ResourceAccessPolicy access) {
                 .filter(access::allows)
                 .flatMap(patient -> resources.tree(patient).path("name").valueStream())
                 .toList();
+        return preferredAmong(names);
+    }
+
+    /** Returns the preferred one of a person's HumanNames as a string, which is empty if there is none. */
+    public String preferredAmong(List<JsonNode> names) {
         return PreferredName.among(names, access.now())
                 .map(name -> name.path("text")
                         .asText((name.at("/given/0").asText() + " "

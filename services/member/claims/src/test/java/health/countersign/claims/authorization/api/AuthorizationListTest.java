@@ -8,21 +8,25 @@ import health.countersign.claims.authorization.AuthorizationList;
 import health.countersign.claims.authorization.AuthorizationPosition;
 import health.countersign.claims.authorization.AuthorizationQuery;
 import health.countersign.claims.authorization.AuthorizationReportTestBase;
+import health.countersign.claims.authorization.AuthorizationStatistics;
 import health.countersign.claims.receivable.ReceivableIndexRefresher;
 import health.countersign.domain.CardId;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Section;
+import health.countersign.member.InMemoryConsortium;
 import health.countersign.member.erasure.ErasureFixture;
 import health.countersign.member.restriction.RestrictionFixtures;
 import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.store.receivable.AuthorizationIndexTable;
 import io.vertx.core.Vertx;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.time.Year;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -60,6 +64,46 @@ class AuthorizationListTest extends AuthorizationReportTestBase {
         assertThat(allPages(filtered(B, INSURER, 2026))).containsExactly("urgent", "between");
         assertThat(allPages(filtered(B, SECOND, 2026))).isEmpty();
         assertThat(allPages(filtered(B, INSURER, 2025))).isEmpty();
+    }
+
+    @Test
+    void requestBelongsToTheYearOfItsRequestAndBecomesOverdueInTheNext() {
+        open(A, B, OFFICE, INSURER);
+        Instant newYear = Instant.parse("2027-01-01T00:00:00Z");
+        requestMri(A, "december", moveTo(newYear.minusSeconds(1)));
+        requestMri(A, "decided", moveTo(newYear.minusSeconds(1)));
+        requestMri(A, "january", moveTo(newYear));
+        decide("decided", "A1", moveTo(newYear.plusSeconds(59)));
+
+        moveTo(newYear.plus(Duration.ofDays(7)).minusSeconds(2));
+        assertList(AuthorizationList.OVERDUE);
+        moveTo(newYear.plus(Duration.ofDays(7)).minusMillis(500));
+        assertList(AuthorizationList.OVERDUE, "december");
+
+        assertThat(allPages(filtered(A, INSURER, 2026))).containsExactlyInAnyOrder("december", "decided");
+        assertThat(allPages(filtered(A, INSURER, 2027))).containsExactly("january");
+        assertThat(figures(2026)).containsExactly(2, 1, 1, 1, 60);
+        assertThat(figures(2027)).containsExactly(1, 0, 1, 0, 0);
+    }
+
+    /** Sets all clocks, and returns the seconds with which a request or a decision states that time. */
+    private int moveTo(Instant time) {
+        consortium.setTime(time);
+        now = time;
+        return (int) Duration.between(InMemoryConsortium.NOW, time).toSeconds();
+    }
+
+    private List<Integer> figures(int year) {
+        AuthorizationStatistics statistics = new AuthorizationStatistics();
+        report(
+                        INSURER,
+                        report -> new AuthorizationPager(report, filtered(A, INSURER, year), Optional.empty(), 10)
+                                .ofAllCards())
+                .rows()
+                .forEach(statistics::add);
+        return Stream.of("requested", "approved", "open", "late", "meanSeconds")
+                .map(name -> statistics.toJson().at("/0/standard/" + name).asInt())
+                .toList();
     }
 
     @ParameterizedTest
