@@ -213,8 +213,9 @@ class ResourceAccessPolicyTest extends InMemoryConsortiumTestBase {
         assertThat(warnings(clinician, "Observation?patient=" + patientId(B))).containsExactly("entries-withheld");
         assertThat(flags(clinician)).containsExactly("entries-withheld");
         assertThat(rest(clinician, CardJsonRenderer::history)
-                        .at("/changes/2/content")
+                        .at("/changes/1/content")
                         .asText())
+                .as("the labeled version follows the opening, because the earlier version is hidden")
                 .isEqualTo("closed");
         assertThat(flags(staff(A, "cards:read"))).isEmpty();
         assertThat(warnings(staff(B, "user/Observation.rs"), "Observation?patient=" + patientId(B)))

@@ -13,6 +13,7 @@ import health.countersign.platform.http.JsonBodyParser;
 import health.countersign.platform.http.Problems;
 import health.countersign.platform.http.PurposeOfUseParser;
 import health.countersign.store.engine.SqlSession;
+import health.countersign.store.entry.CommittedEntryFinder;
 import health.countersign.store.entry.PatientIdOrIdentifierKey;
 import health.countersign.store.entry.PatientIndex;
 import health.countersign.store.entry.ResourceRepository;
@@ -60,7 +61,10 @@ record MessageReadApi(LocalMember self, StoreExecutor store, InstantSource clock
                 .onFailure(context::fail);
     }
 
-    /** Returns the message's cards. An outbound message can hold other authors' entries, so a lock applies to it. */
+    /**
+     * Returns the message's cards. An outbound message can hold other authors' entries, so locks and later labels apply
+     * to it. The gateway does not record which entries those are.
+     */
     private Set<CardId> readableCards(SqlSession session, MessageRead read) {
         Set<CardId> cards = new TreeSet<>();
         read.identifiers()
@@ -76,6 +80,9 @@ record MessageReadApi(LocalMember self, StoreExecutor store, InstantSource clock
         LockedCardFinder locks = new LockedCardFinder(session, self.id(), clock.instant());
         if (read.outbound() && cards.stream().anyMatch(card -> locks.of(card).isPresent())) {
             throw Problems.forbidden("The message was built from a card that is now locked at this organization.");
+        }
+        if (read.outbound() && cards.stream().anyMatch(new CommittedEntryFinder(session)::hasEntryWithheldSince)) {
+            throw Problems.forbidden("The message may contain an entry that its author has restricted since.");
         }
         return cards;
     }

@@ -301,7 +301,12 @@ class SiteSharingIT extends SiteTestBase {
         assertThat(text(EAST, "/fhir/Patient/" + east.id() + "/$everything")).doesNotContain("HIV infection");
         for (JsonObject version : versions) {
             String proof = card + "/changes/" + versionOf(version) + "/proof";
-            assertThat(text(EAST, proof)).contains("\"leaves\":[]").doesNotContain("maskedLeaves");
+            JsonObject change =
+                    new JsonObject(text(EAST, proof)).getJsonArray("changes").getJsonObject(0);
+            assertThat(change.getJsonArray("leaves")).isEmpty();
+            assertThat(change.getJsonArray("maskedLeaves", new JsonArray()))
+                    .as("only hashes, with which the browser accounts for the change")
+                    .allMatch(leaf -> ((JsonArray) leaf).size() == 1);
             assertThat(text(SOUTH, proof)).doesNotContain("\"leaves\":[]");
             assertThat(send(EAST, "GET /v1/proposals/" + versionOf(version), "").bodyAsString())
                     .doesNotContain("HIV infection");

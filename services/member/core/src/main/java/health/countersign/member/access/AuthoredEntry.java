@@ -9,6 +9,7 @@ import health.countersign.domain.OrganizationId;
 import health.countersign.rules.resource.FhirJsonCodec;
 import health.countersign.store.content.Content;
 import health.countersign.store.entry.CurrentResourceVersion;
+import health.countersign.store.entry.EntryTable;
 import health.countersign.store.entry.ResourceRepository;
 
 /**
@@ -24,6 +25,11 @@ public record AuthoredEntry(CardId card, String type, String id, OrganizationId 
 
     /** Returns an entry of the change with the given header. */
     public static AuthoredEntry of(Header header, Content.Entry entry) {
+        return new AuthoredEntry(header.card(), entry.type(), entry.id(), header.author(), entry.body());
+    }
+
+    /** Returns a stored entry of the change with the given header. */
+    public static AuthoredEntry of(Header header, EntryTable.EntryVersion entry) {
         return new AuthoredEntry(header.card(), entry.type(), entry.id(), header.author(), entry.body());
     }
 

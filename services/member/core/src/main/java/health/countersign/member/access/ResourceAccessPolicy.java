@@ -42,7 +42,8 @@ import java.util.stream.Stream;
 
 /**
  * Decides which entries a caller of this organization may access with one permission. It combines the token's scopes,
- * the limits of a guardian and the locks on cards. An instance caches its lookups, so it serves only one request.
+ * the limits of a guardian, the locks on cards and the labels that were added later. An instance caches its lookups, so
+ * it serves only one request.
  */
 public final class ResourceAccessPolicy {
     private static final String LOCATION = "Location";
@@ -54,7 +55,7 @@ public final class ResourceAccessPolicy {
     private final Set<CardId> ownCards;
     private final ScopeMatcher scopes;
     private final CardLockFilter locks;
-    private final SiteLabelFilter labels;
+    private final LateLabelFilter labels;
     private final Optional<GuardianFilter> guardian;
     private final Map<CardId, Boolean> namesOtherPatients = new HashMap<>();
 
@@ -76,7 +77,7 @@ public final class ResourceAccessPolicy {
                 new LockedCardFinder(resources.session(), caller.organization(), now),
                 caller.isPatientOrGuardian() ? ownCards : Set.of(),
                 billingEntries);
-        this.labels = new SiteLabelFilter(resources.session());
+        this.labels = new LateLabelFilter(resources.session(), caller.organization());
         this.guardian = caller.hasGuardianLimits()
                 ? Optional.of(new GuardianFilter(resources.session(), caller.subject(), now))
                 : Optional.empty();
@@ -250,7 +251,7 @@ public final class ResourceAccessPolicy {
                 || isVisible(AuthoredEntry.of(resource, resources.content(resource)));
     }
 
-    /** Returns whether the locks and a guardian's limits allow a version, regardless of the scopes. */
+    /** Returns whether the locks, later labels and a guardian's limits allow a version, regardless of the scopes. */
     public boolean isVisible(AuthoredEntry entry) {
         return locks.allows(entry)
                 && !labels.hides(entry)
@@ -267,7 +268,7 @@ public final class ResourceAccessPolicy {
     }
 
     /**
-     * Returns whether every resource of a type on a card is allowed, so that none has to be checked.
+     * Returns whether every current resource of a type on a card is allowed, so that none has to be checked.
      *
      * @param type a resource type, or {@link SmartScope#ANY}
      */
@@ -275,9 +276,13 @@ public final class ResourceAccessPolicy {
         return guardian.isEmpty()
                 && scopes.coversAll(type, card)
                 && locks.servesAll(type, card)
-                && !labels.mayHide(type, card)
                 && !hidesHomes(type, card)
                 && !(redactsAdjustments(type) && namesOtherPatient(card));
+    }
+
+    /** Returns whether every stored version on a card is allowed, including the replaced and the rejected ones. */
+    public boolean allowsAllVersions(CardId card) {
+        return allowsAll(SmartScope.ANY, card) && !labels.mayHide(card);
     }
 
     /** Returns the number of allowed resources of a type, or empty if each resource would have to be checked. */

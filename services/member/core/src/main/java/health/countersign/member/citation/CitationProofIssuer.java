@@ -9,6 +9,8 @@ import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Proposal;
 import health.countersign.domain.Section;
 import health.countersign.fhir.value.FhirReference;
+import health.countersign.member.access.AuthoredEntry;
+import health.countersign.member.access.LateLabelFilter;
 import health.countersign.member.billing.RestrictedCareBillingPolicy;
 import health.countersign.member.billing.RestrictedCareFinder;
 import health.countersign.member.card.ChangeContentDecryptor;
@@ -52,6 +54,7 @@ public final class CitationProofIssuer {
     private final SqlSession session;
     private final CitedContentCache contents;
     private final PeerDisclosurePolicy disclosure;
+    private final LateLabelFilter labels;
     private boolean citesRestricted;
     /** The results of the history check, which parses a whole change if the requester joined the card later. */
     private final Map<HistoryAccess, Boolean> granted = new HashMap<>();
@@ -66,6 +69,7 @@ public final class CitationProofIssuer {
      */
     public CitationProofIssuer(LocalMember self, SqlSession session, CitedContentCache contents, Instant now) {
         this.disclosure = new PeerDisclosurePolicy(self, session, now);
+        this.labels = new LateLabelFilter(session, self.id());
         this.self = self;
         this.session = session;
         this.contents = contents;
@@ -204,12 +208,15 @@ public final class CitationProofIssuer {
 
     /**
      * Fails with 404 if the entry must not be disclosed. The organization's own users may still fetch the full content
-     * of a restricted entry, which they can read anyway, because the export of a card needs its proof.
+     * of a restricted entry that they can read anyway, because the export of a card needs its proof.
      */
     private void requireDisclosable(
             Header header, OrganizationId requester, Optional<EntryVersion> entry, Set<DisclosableField> fields) {
         boolean export = requester.equals(self.id()) && fields.contains(DisclosableField.CONTENT);
         if (disclosure.isLocked(header)
+                || entry.map(version -> AuthoredEntry.of(header, version))
+                        .filter(labels::hides)
+                        .isPresent()
                 || (!export
                         && entry.filter(version -> disclosure.isConfidential(header, version)
                                         && !mayCiteRestricted(version, requester))

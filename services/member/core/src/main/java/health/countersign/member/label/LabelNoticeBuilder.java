@@ -111,12 +111,12 @@ final class LabelNoticeBuilder {
         ofOthers.removeAll(ofEntry);
         List<String> sentences = new ArrayList<>();
         if (!ofEntry.isEmpty()) {
-            sentences.add("These organizations already have an earlier version of this entry, and keep it: "
-                    + String.join(", ", ofEntry) + ".");
+            sentences.add("These organizations already have an earlier version of this entry, and keep it, but stop"
+                    + " showing it: " + String.join(", ", ofEntry) + ".");
         }
         if (!ofOthers.isEmpty()) {
             sentences.add("These organizations already have an earlier version of a resource that belongs to this"
-                    + " entry, and keep it: " + String.join(", ", ofOthers) + ".");
+                    + " entry, and keep it, but stop showing it: " + String.join(", ", ofOthers) + ".");
         }
         List<String> all =
                 Stream.concat(ofEntry.stream(), ofOthers.stream()).sorted().toList();

@@ -9,7 +9,6 @@ import health.countersign.member.access.AuthoredEntry;
 import health.countersign.member.access.ResourceAccessPolicy;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.member.report.ProposalStatusRenderer.Report;
-import health.countersign.platform.auth.SmartScope;
 import health.countersign.store.content.Content;
 import health.countersign.store.ledger.SiteCardTable;
 import health.countersign.store.proposal.ContentState;
@@ -47,7 +46,7 @@ public record ChangeReportFilter(LocalMember self, ResourceAccessPolicy access) 
         if (access.isWithheld(header) && !self.isErased(access.session(), header)) {
             body.put("content", ContentState.CLOSED.wire());
         }
-        if (!access.allowsAll(SmartScope.ANY, header.card())) {
+        if (!access.allowsAllVersions(header.card())) {
             List<Content.Entry> all = entries(header);
             List<Content.Entry> allowed =
                     all.stream().filter(entry -> allows(header, entry)).toList();
@@ -71,7 +70,7 @@ public record ChangeReportFilter(LocalMember self, ResourceAccessPolicy access) 
         boolean isRead = self.reads(header.section());
         return !isLockedAway(header)
                 && lists(header, () -> isRead ? List.of(entry) : List.of())
-                && (access.allowsAll(SmartScope.ANY, header.card()) || (isRead && allows(header, entry)));
+                && (access.allowsAllVersions(header.card()) || (isRead && allows(header, entry)));
     }
 
     private boolean isOwn(Header header) {
@@ -94,7 +93,7 @@ public record ChangeReportFilter(LocalMember self, ResourceAccessPolicy access) 
         if (access.conceals(header) || isConcealedByRedaction(header, content)) {
             return false;
         }
-        if (access.allowsAll(SmartScope.ANY, card)
+        if (access.allowsAllVersions(card)
                 || header.handover().isPresent()
                 || header.erasure().isPresent()) {
             return true;

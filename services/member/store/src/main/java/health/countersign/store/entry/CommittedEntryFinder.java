@@ -20,6 +20,14 @@ public record CommittedEntryFinder(SqlSession session) {
         return session.exists(SELECT + "WHERE p.card = ? AND p.site = ? LIMIT 1", card.value(), author.value());
     }
 
+    /** Returns whether a card has a stored medical entry that a withheld version has replaced. */
+    public boolean hasEntryWithheldSince(CardId card) {
+        return session.exists(
+                SELECT + "WHERE e.card = ? AND e.section = 'medical' AND NOT EXISTS (SELECT 1 FROM current_entries n"
+                        + " WHERE n.card = e.card AND n.type = e.type AND n.id = e.id) LIMIT 1",
+                card.value());
+    }
+
     /** Returns whether any version of an entry has been committed. */
     public boolean exists(CardId card, String type, String id) {
         return session.exists(SELECT + "WHERE e.card = ? AND e.id = ? AND e.type = ? LIMIT 1", card.value(), id, type);

@@ -128,7 +128,7 @@ public record RestrictedChangeTable(SqlSession session) {
 
     /**
      * Removes an entry from the current state of its card, because a version that this organization cannot read has
-     * replaced it. The earlier versions remain in the card's history.
+     * replaced it. The earlier versions stay stored.
      */
     public void withholdEntry(CardId card, String type, String id) {
         session.update("DELETE FROM current_entries WHERE card = ? AND type = ? AND id = ?", card.value(), type, id);
