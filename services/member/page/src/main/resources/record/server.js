@@ -44,6 +44,9 @@ export function exactNumber(text) {
 export const parseExactly = (text) => JSON.parse(text, (key, value, context) => (
   typeof value === 'number' ? exactNumber(context?.source ?? `${value}.0`) : value));
 
+/** A header value has one character for each byte. */
+const utf8Bytes = (text) => String.fromCharCode(...new TextEncoder().encode(text));
+
 export class Server {
   /** @param access has the token, and is told when it is refused */
   constructor(access) {
@@ -90,7 +93,7 @@ export class Server {
     const token = await this.access.token();
     const request = { method, signal, cache: 'no-store', headers: { accept: 'application/json', 'accept-language': language, ...headers } };
     if (token) request.headers.authorization = `Bearer ${token}`;
-    if (this.purpose) request.headers['x-purpose-of-use'] = this.purpose;
+    if (this.purpose) request.headers['x-purpose-of-use'] = utf8Bytes(this.purpose);
     if (body instanceof Blob) Object.assign(request, { body, headers: { ...request.headers, 'content-type': 'application/octet-stream' } });
     else if (body) Object.assign(request, { body: JSON.stringify(body), headers: { ...request.headers, 'content-type': 'application/json' } });
     const address = new URL(path.replace(/^\//, ''), BASE);

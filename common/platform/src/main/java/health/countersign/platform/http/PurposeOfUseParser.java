@@ -1,6 +1,11 @@
 package health.countersign.platform.http;
 
 import io.vertx.core.http.HttpServerRequest;
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.StandardCharsets;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 
@@ -27,11 +32,11 @@ public final class PurposeOfUseParser {
 
     /**
      * Returns the request's purpose of use, which is either an HL7 PurposeOfUse code such as {@code TREAT}, or free
-     * text. Fails with 400 if the header value is too long.
+     * text in UTF-8 or ISO 8859-1. Fails with 400 if the header value is too long.
      */
     public static Optional<String> of(HttpServerRequest request) {
-        String purpose = request.getHeader("x-purpose-of-use");
-        if (purpose == null || purpose.isBlank()) {
+        String purpose = decode(Objects.requireNonNullElse(request.getHeader("x-purpose-of-use"), ""));
+        if (purpose.isBlank()) {
             return Optional.empty();
         }
         if (purpose.length() > MAX_LENGTH || purpose.chars().anyMatch(Character::isISOControl)) {
@@ -39,6 +44,26 @@ public final class PurposeOfUseParser {
                     .formatted(MAX_LENGTH));
         }
         return Optional.of(purpose.strip());
+    }
+
+    /**
+     * Returns the header value that passes a purpose on to another service. It uses UTF-8 only where ISO 8859-1 would
+     * lose characters, because release 0.5.0 reads only the latter.
+     */
+    public static String toHeader(String purpose) {
+        return StandardCharsets.ISO_8859_1.newEncoder().canEncode(purpose)
+                ? purpose
+                : new String(purpose.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
+    }
+
+    /** The HTTP server returns one character for each byte of a header. */
+    static String decode(String header) {
+        try {
+            ByteBuffer bytes = StandardCharsets.ISO_8859_1.newEncoder().encode(CharBuffer.wrap(header));
+            return StandardCharsets.UTF_8.newDecoder().decode(bytes).toString();
+        } catch (CharacterCodingException notUtf8) {
+            return header;
+        }
     }
 
     /**

@@ -153,7 +153,9 @@ public record MessageReadAuditor(MemberServiceConnection service, MessageReceive
     static Map<String, String> userHeaders(RoutingContext context) {
         Map<String, String> headers =
                 new HashMap<>(Map.of("authorization", context.request().getHeader("authorization")));
-        PurposeOfUseParser.of(context.request()).ifPresent(purpose -> headers.put("x-purpose-of-use", purpose));
+        PurposeOfUseParser.of(context.request())
+                .map(PurposeOfUseParser::toHeader)
+                .ifPresent(purpose -> headers.put("x-purpose-of-use", purpose));
         return headers;
     }
 

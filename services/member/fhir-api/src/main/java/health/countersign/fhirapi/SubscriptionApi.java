@@ -87,7 +87,9 @@ record SubscriptionApi(FhirCallerAndParameterParser requests, GatewayClient gate
                 .set("x-fhir-base", requests.baseUrl(context));
         Stream.of("if-match", "if-none-exist", "prefer")
                 .forEach(name -> headers.add(name, request.headers().getAll(name)));
-        PurposeOfUseParser.of(request).ifPresent(purpose -> headers.set("x-purpose-of-use", purpose));
+        PurposeOfUseParser.of(request)
+                .map(PurposeOfUseParser::toHeader)
+                .ifPresent(purpose -> headers.set("x-purpose-of-use", purpose));
         return headers;
     }
 

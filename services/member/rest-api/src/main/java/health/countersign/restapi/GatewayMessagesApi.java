@@ -107,7 +107,9 @@ record GatewayMessagesApi(LocalMember self, GatewayClient gateway) {
         MultiMap headers = MultiMap.caseInsensitiveMultiMap()
                 .set("authorization", context.request().getHeader("authorization"))
                 .set("content-type", "application/octet-stream");
-        PurposeOfUseParser.of(context.request()).ifPresent(purpose -> headers.set("x-purpose-of-use", purpose));
+        PurposeOfUseParser.of(context.request())
+                .map(PurposeOfUseParser::toHeader)
+                .ifPresent(purpose -> headers.set("x-purpose-of-use", purpose));
         Buffer body = Buffer.buffer(JsonBodyParser.bytes(context));
         return gateway.send(context.request().method(), GATEWAY_PATH + path, headers, body);
     }

@@ -78,9 +78,9 @@ parameters:
     name: X-Purpose-Of-Use
     in: header
     description: |
-      The reason for reading patient data, as an HL7 PurposeOfUse code such as `TREAT`, or as free text. The value is
-      recorded in the audit log. While the audit log cannot be written, the service rejects reads with `unavailable`,
-      unless the purpose is an emergency (`ETREAT` or `BTG`).
+      The reason for reading patient data, as an HL7 PurposeOfUse code such as `TREAT`, or as free text in UTF-8. The
+      value is recorded in the audit log. While the audit log cannot be written, the service rejects reads with
+      `unavailable`, unless the purpose is an emergency (`ETREAT` or `BTG`).
     schema: {type: string, maxLength: 200}
   IncludesRestricted:
     name: restricted

@@ -16,6 +16,7 @@ import health.countersign.platform.client.BoundedHttpClient.Reply;
 import health.countersign.platform.http.Cancellation;
 import health.countersign.platform.http.ConcurrencyLimiter;
 import health.countersign.platform.http.ProblemException;
+import health.countersign.platform.http.PurposeOfUseParser;
 import health.countersign.rules.resource.RequiredCitationFinder;
 import io.vertx.core.Future;
 import io.vertx.core.VertxException;
@@ -199,7 +200,7 @@ final class RemoteCitationClient {
 
     private static Map<String, String> purpose(Options options) {
         return options.purpose()
-                .map(stated -> Map.of("x-purpose-of-use", stated))
+                .map(stated -> Map.of("x-purpose-of-use", PurposeOfUseParser.toHeader(stated)))
                 .orElse(Map.of());
     }
 
