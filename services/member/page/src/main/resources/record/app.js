@@ -3,9 +3,12 @@
 import { Access } from './access.js';
 import { labels } from './chart/words.js';
 import { charter, Consortium } from './consortium.js';
+import { EMERGENCY_PURPOSE } from './consent-terms.js';
 import { duplicatesPart } from './duplicates.js';
 import { el } from './element.js';
 import { askReason, Emergency } from './emergency.js';
+import { EMERGENCY_ENDED, openEndDialog } from './emergency-end.js';
+import { words as emergencyWords } from './emergency-words.js';
 import { findPart } from './find.js';
 import { guardianPatientsPart } from './guardian.js';
 import { button, failure, link } from './parts.js';
@@ -58,6 +61,7 @@ class Page {
     this.server.purpose = this.purpose;
     document.title = `${this.workplace} · Countersign`;
     addEventListener('popstate', () => this.navigate());
+    addEventListener(EMERGENCY_ENDED, ({ detail: cards }) => this.turn(cards.some((card) => this.emergency?.cards.has(card)) ? null : this.emergency));
     document.addEventListener('click', (event) => this.follow(event));
     this.head();
     this.show();
@@ -72,17 +76,34 @@ class Page {
       brand(this.workplace),
       el('nav', { 'aria-label': words.mainMenu }, isGuardian(this.access.claims) && link(words.guardianPatients, ''), !this.isPatient && link(words.find, ''),
         isStaffWithFullAccess && link(words.workLists, '?worklists'), button(words.print, () => print()),
-        mayRequestEmergency && button(words.emergency, () => askReason(this, (reason, card) => this.turn(new Emergency(this.server, reason), card)), { class: 'urgent' })),
+        mayRequestEmergency && button(words.emergency, () => this.beginEmergency(), { class: 'urgent' })),
       ...account(this.access),
-      this.emergency ? el('p', { class: 'alarm', role: 'alert' }, el('span', {}, words.emergencyOn(this.emergency.reason)), ' ', button(words.emergencyEnd, () => this.turn(null))) : '',
+      this.emergency ? this.emergencyBar() : '',
     );
   }
 
-  /** Begins an emergency, at a card if one is named, or ends it. */
-  turn(emergency, card) {
+  emergencyBar() {
+    const { emergency } = this;
+    const { address, patient, reason, requested } = emergency;
+    const end = () => (requested.size > 0 ? openEndDialog(this, [...requested], patient, emergency.whenAnswered()) : this.turn(null));
+    const title = address ? link(emergencyWords.accessTo(patient), `?${address}`) : emergencyWords.choosePatient;
+    return el('p', { class: 'alarm', role: 'alert' }, el('span', {}, title, `: ${reason}`), ' ', button(words.emergencyEnd, end));
+  }
+
+  beginEmergency() {
+    const isRecord = /(^|&)(card|patient)=/.test(this.address) && !/(^|&)(worklists|duplicates)=/.test(this.address);
+    const open = isRecord && { address: this.address, patient: this.frame?.hasRecord ? main.querySelector('h1')?.textContent : undefined };
+    askReason(this, open, (reason, address) => {
+      const emergency = new Emergency(this, reason, address);
+      emergency.addEventListener('patient', () => this.head());
+      if ((address ?? '') !== this.address) history.pushState(null, '', address ? `?${address}` : './');
+      this.turn(emergency);
+    });
+  }
+
+  /** Shows the page with an emergency, or without one. */
+  turn(emergency) {
     this.emergency = emergency;
-    this.server.purpose = emergency?.purpose ?? this.purpose;
-    if (card) history.pushState(null, '', `?card=${card}`);
     this.head();
     this.show();
   }
@@ -94,6 +115,11 @@ class Page {
     event.preventDefault();
     top.querySelector('.menu').ariaExpanded = 'false';
     if (to.href !== location.href) history.pushState(null, '', to.href);
+    // Only a choice in the search names the patient of an emergency. The Back button and the work lists do not.
+    if (this.emergency && !this.emergency.address && to.closest('.patients')) {
+      this.emergency.address = recordAddress();
+      this.head();
+    }
     this.navigate();
   }
 
@@ -108,6 +134,8 @@ class Page {
     const own = this.isPatient;
     this.frame?.close();
     this.address = recordAddress();
+    // A search lists other patients too, so it has the purpose of an emergency, but not its reason.
+    this.server.purpose = this.emergency && !this.emergency.address && !this.address ? EMERGENCY_PURPOSE : this.purpose;
     if (isGuardian(this.access.claims) && !query.has('card')) {
       main.replaceChildren(guardianPatientsPart(this.server));
       main.querySelector('h1').focus();
@@ -143,8 +171,11 @@ class Page {
   async openRecord(query) {
     const status = el('p', { class: 'quiet', role: 'status' }, words.wait);
     main.replaceChildren(status);
-    const card = Promise.resolve(query.get('card') ?? (this.isPatient ? this.ownCard() : this.cardOf(query.get('patient'))));
-    const record = this.emergency ? card : card.then((id) => readRecord(this.server, id));
+    const { emergency } = this;
+    const isNamed = emergency?.address === this.address;
+    const card = Promise.resolve(query.get('card') ?? (this.isPatient ? this.ownCard() : this.cardOf(query.get('patient'), (isNamed ? emergency : this).server)));
+    const isEmergency = isNamed || (emergency && await card.then((id) => emergency.cards.has(id), () => false));
+    const record = isEmergency ? card : card.then((id) => readRecord(this.server, id));
     record.catch(() => {}); // A failure is reported below, unless the user has left by then.
     // Most of the page's code starts only now, while the service reads the record.
     const { RecordFrame } = await import('./record-frame.js').catch(() => ({}));
@@ -154,12 +185,13 @@ class Page {
       main.replaceChildren(failure(new Problem(0), () => location.reload()));
       return;
     }
-    const frame = new RecordFrame(main, { claims: this.access.claims, server: this.server, consortium: this.consortium });
+    const frame = new RecordFrame(main, { claims: this.access.claims, server: (isEmergency ? emergency : this).server, consortium: this.consortium });
     this.frame = frame;
     const draw = (read) => frame.draw(read);
     try {
-      if (this.emergency) await this.emergency.open(await card, { draw, status, warn: (notice) => frame.warn(notice), isWanted: () => frame.isOpen });
+      if (isEmergency) await emergency.open(await card, { draw, status, warn: (notice) => frame.warn(notice), isWanted: () => frame.isOpen });
       else await draw(await record);
+      if (emergency && !isEmergency) frame.warn(el('p', { class: 'notice screen' }, emergencyWords.notThisRecord));
     } catch (problem) {
       if (frame.isOpen) main.replaceChildren(failure(problem, () => this.show()));
       frame.close();
@@ -174,9 +206,9 @@ class Page {
   }
 
   /** The card of a Patient as FHIR clients know her: her latest version is a change of it. */
-  async cardOf(patient) {
-    const { meta } = await this.server.ask(`/fhir/Patient/${encodeURIComponent(patient)}`);
-    return (await this.server.ask(`/v1/proposals/${meta.versionId}`)).card;
+  async cardOf(patient, server) {
+    const { meta } = await server.ask(`/fhir/Patient/${encodeURIComponent(patient)}`);
+    return (await server.ask(`/v1/proposals/${meta.versionId}`)).card;
   }
 }
 

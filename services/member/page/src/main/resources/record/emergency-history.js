@@ -3,7 +3,9 @@
 import { endButton } from './consent-dialog.js';
 import { consentsOf, hasEnded, isEmergency, namedMembers } from './consent-terms.js';
 import { el } from './element.js';
-import { later, list, part } from './parts.js';
+import { openEndDialog } from './emergency-end.js';
+import { isSite } from './permissions.js';
+import { button, later, list, part } from './parts.js';
 import { many } from './format/json.js';
 import { formatDateTime, formatInstant } from './format/time.js';
 import { oncePerView } from './view.js';
@@ -53,6 +55,18 @@ const loadEmergencies = oncePerView(async ({ record, server, isPatient, isLimite
 });
 
 /**
+ * An organization that is not a party cannot write the Consent, so it asks the parties to end its own access.
+ *
+ * @type {(organizations: string[], view: View) => HTMLElement | false}
+ */
+function endOwnButton(organizations, { claims, consortium, isLimited, isPatient, record, server }) {
+  const { organization, patient } = record;
+  const cards = record.cards.map((/** @type {{card: string}} */ { card }) => card);
+  return organizations.includes(organization) && !isPatient && !isLimited && !isSite(claims)
+    && button(words.emergencyStop, () => openEndDialog({ server, consortium, organization }, cards, patient && record.title(patient)));
+}
+
+/**
  * @param {EmergencyAccess} emergency
  * @param {View} view
  */
@@ -60,7 +74,7 @@ function describe({ organizations, since, until, active, reason, consent }, view
   const who = view.consortium.names(organizations);
   return [
     el('p', {}, words.emergencyOpened(who, since && formatInstant(since), reason), ' ', active ? until && words.emergencyRuns(formatDateTime(until)) : words.emergencyOver),
-    consent && endButton(consent, view, words.emergencyStop, words.emergencyStopAsk(who)),
+    (consent && endButton(consent, view, words.emergencyStop, words.emergencyStopAsk(who))) || (active && endOwnButton(organizations, view)),
   ];
 }
 

@@ -207,6 +207,7 @@ public final class MemberAccessMatrix {
 
     private void addErasures() {
         rows.put("POST /v1/cards/:card/emergency", this::emergency);
+        rows.put("POST /v1/cards/:card/emergency/end", this::emergencyEnd);
         rows.put(
                 "POST /v1/patient-queries", () -> expectOwn(HttpMethod.POST, "/v1/patient-queries", emergencyStatus()));
         rows.put("POST /v1/cards/:card/erasures", () -> expectOnCards("/erasures", HttpMethod.POST, parties -> 400));
@@ -251,6 +252,11 @@ public final class MemberAccessMatrix {
         rows.put("POST /v1/cards/:card/lookups", () -> expectOnCards("/lookups", HttpMethod.POST, _ -> 400));
         rows.put("GET /v1/unrelated-parties", () -> expectOwn(HttpMethod.GET, "/v1/unrelated-parties", 409));
         rows.put("GET " + report, () -> expectOwn(HttpMethod.GET, report, 200));
+    }
+
+    private void emergencyEnd() {
+        int status = emergencyStatus() == 403 ? 403 : 404;
+        expectOwn(HttpMethod.POST, CARD.formatted(UUID.randomUUID()) + "/emergency/end", status);
     }
 
     private void emergency() {

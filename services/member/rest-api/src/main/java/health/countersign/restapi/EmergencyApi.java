@@ -8,6 +8,7 @@ import health.countersign.domain.StrictObjectReader;
 import health.countersign.member.api.RequestParameterParser;
 import health.countersign.member.audit.AccessAuditor;
 import health.countersign.member.card.PeerDisclosurePolicy;
+import health.countersign.member.emergency.EmergencyAccessEnd;
 import health.countersign.member.emergency.EmergencyAccessGrant;
 import health.countersign.member.emergency.EmergencyRateLimit;
 import health.countersign.member.emergency.EmergencyReason;
@@ -41,11 +42,12 @@ import io.vertx.ext.web.RoutingContext;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 
 /**
- * Handles {@code POST /v1/cards/{card}/emergency}, which requests emergency read access to a card. A clinician calls
- * their own organization's service. If that organization is not a party of the card, its service forwards the request
- * to a party.
+ * Handles {@code POST /v1/cards/{card}/emergency}, which requests emergency read access to a card, and the route that
+ * ends the access. A clinician calls their own organization's service. If that organization is not a party of the card,
+ * its service forwards the request to a party.
  */
 record EmergencyApi(
         LocalMember self,
@@ -57,6 +59,35 @@ record EmergencyApi(
 
     void mount(Router router) {
         router.post("/v1/cards/:card/emergency").handler(this::open);
+        router.post("/v1/cards/:card/emergency/end").handler(this::end);
+    }
+
+    /** Ends the access of the caller's organization. No restriction and no rate limit prevents that. */
+    private void end(RoutingContext context) {
+        Caller caller = callers.require(context);
+        CardId card = RequestParameterParser.card(context);
+        if (callers.isOwn(caller)) {
+            BearerAuthHandler.requirePerson(context);
+        }
+        submitter
+                .gate()
+                .admit()
+                .compose(v -> store.read(session -> writers(session, card, caller)))
+                .compose(writers -> writers.contains(self.id()) ? writeEnd(card, caller) : remote.end(writers, card))
+                .compose(consents -> consents.isEmpty()
+                        ? Future.succeededFuture(consents)
+                        : auditor.record(caller, card, EmergencyRequestLog.END, Optional.empty())
+                                .map(consents))
+                .compose(consents -> ApiResponse.json(
+                                202, EmergencyAccessEnd.response(card, consents).toBuffer())
+                        .send(context))
+                .onFailure(context::fail);
+    }
+
+    private Future<List<String>> writeEnd(CardId card, Caller caller) {
+        return store.read(session -> EmergencyAccessEnd.of(session, card, caller.organization(), caller.requestTime()))
+                .compose(end -> SequentialFutures.map(end.submissions(), each -> enqueue(List.of(each), (_, _) -> {}))
+                        .map(end.consents()));
     }
 
     private void open(RoutingContext context) {
@@ -102,7 +133,7 @@ record EmergencyApi(
         return submitter
                 .gate()
                 .admit()
-                .compose(v -> store.read(session -> writers(session, card, caller)))
+                .compose(v -> store.read(session -> grantingParties(session, card, caller)))
                 .recover(failure -> AccessAuditor.auditFailure(
                         failure, 403, () -> auditor.record(caller, card, "refused emergency", purpose)))
                 .compose(writers -> requireWithinLimit(context, caller, card)
@@ -138,7 +169,7 @@ record EmergencyApi(
     }
 
     /**
-     * Returns the organizations that can grant emergency access to a card. These are the card's parties that are
+     * Returns the organizations that can grant or end emergency access to a card. These are the card's parties that are
      * allowed to write Consents.
      *
      * <p>A request is forwarded at most once. If it was forwarded here and this organization cannot grant access, it
@@ -146,15 +177,20 @@ record EmergencyApi(
      */
     private List<OrganizationId> writers(SqlSession session, CardId card, Caller caller) {
         Epoch epoch = self.epoch();
-        List<OrganizationId> writers = new CardTable(session)
+        return new CardTable(session)
                 .parties(card)
                 .map(parties -> epoch.members(parties).stream()
                         .filter(party -> epoch.document().writes(party, Section.CONSENT))
                         .toList())
                 .filter(all -> callers.isOwn(caller) || all.contains(self.id()))
                 .orElseThrow(Problems::notFound);
+    }
+
+    /** Returns the {@link #writers} of a card, after checking that the caller's organization may get access to it. */
+    private List<OrganizationId> grantingParties(SqlSession session, CardId card, Caller caller) {
+        List<OrganizationId> writers = writers(session, card, caller);
         ProposalEligibilityCheck.requireNotErased(session, card);
-        if (!PermittingConsent.areEnforced(epoch)) {
+        if (!PermittingConsent.areEnforced(self.epoch())) {
             throw new ProblemException(
                     422,
                     "consent-not-enforced",
@@ -177,18 +213,24 @@ record EmergencyApi(
                         .orElseThrow(() ->
                                 Problems.unavailable("This service does not have the Patient resource of this card,"
                                         + " which it needs to grant emergency access. Try again later.")))
-                .compose(groups -> SequentialFutures.map(groups, this::enqueue))
+                .compose(groups ->
+                        SequentialFutures.map(groups, group -> enqueue(group, EmergencyApi::resubmitUntilCommitted)))
                 .onSuccess(signed -> signed.forEach(last -> span.linkChange(last.change())))
                 .map(signed -> EmergencyAccessGrant.response(
                         card, signed.get(signed.size() - 1).change(), emergency.until()));
     }
 
-    private Future<OutboxRecord> enqueue(List<Submission> group) {
+    private static void resubmitUntilCommitted(SqlSession session, OutboxRecord last) {
+        new AutoResubmissionTable(session).add(last.change(), EmergencyAccessGrant.VALIDITY);
+    }
+
+    private Future<OutboxRecord> enqueue(
+            List<Submission> group, BiConsumer<SqlSession, OutboxRecord> inSameTransaction) {
         return submitter.enqueue(
                 group,
                 CompanionChanges.NONE,
                 ErasedDataCheckMode.NEW,
-                (session, last) -> new AutoResubmissionTable(session).add(last.change(), EmergencyAccessGrant.VALIDITY),
+                inSameTransaction,
                 Submitter.TIMEOUT_MILLIS,
                 Submitter.TIMEOUT_MILLIS);
     }

@@ -1221,6 +1221,43 @@ paths:
         "404": {$ref: "#/components/responses/NotFound"}
         default: {$ref: "#/components/responses/Problem"}
 
+  /v1/cards/{card}/emergency/end:
+    parameters: [$ref: "#/components/parameters/Card"]
+    post:
+      operationId: endEmergency
+      tags: [Cards]
+      summary: End this organization's emergency access to a card
+      description: |
+        Ends every emergency access that this organization has requested for the card, for all of its users. One of the
+        parties sets the Consents to `inactive`. The access has ended when `/v1/cards/{card}/emergencies` lists them as
+        not `active`. The request is idempotent, and has the same callers as the request for access.
+      security: [{token: ["emergency:request"]}]
+      responses:
+        "202":
+          description: The end has been proposed, or there is no access to end.
+          content:
+            application/json:
+              schema:
+                type: object
+                required: [card, consents]
+                properties:
+                  card: {$ref: "#/components/schemas/CardId"}
+                  consents: {type: array, items: {type: string}, description: The ids of the Consents that end.}
+        "409":
+          description: "`not-confirmed`: the Consent that grants the access is not committed yet. Try again."
+          content: {application/problem+json: {schema: {$ref: "#/components/schemas/Problem"}}}
+        "502":
+          description: "`no-answer`: none of the parties' services responded."
+          content: {application/problem+json: {schema: {$ref: "#/components/schemas/Problem"}}}
+        "401": {$ref: "#/components/responses/Unauthenticated"}
+        "403":
+          description: |
+            `forbidden`: the token does not allow this request.
+            `person-required`: the token was issued to an application.
+          content: {application/problem+json: {schema: {$ref: "#/components/schemas/Problem"}}}
+        "404": {$ref: "#/components/responses/NotFound"}
+        default: {$ref: "#/components/responses/Problem"}
+
   /v1/cards/{card}/emergencies:
     parameters: [$ref: "#/components/parameters/Card"]
     get:

@@ -66,6 +66,9 @@ public enum AuditAction {
         if (what.equals("emergency") || what.startsWith("emergency review ")) {
             return EMERGENCY;
         }
+        if (what.equals(EmergencyRequestLog.END)) {
+            return CONSENT;
+        }
         if (what.equals("identity decision")) {
             return LINK;
         }

@@ -20,6 +20,9 @@ public record EmergencyRequestLog(SqlSession session, OrganizationId requester) 
     /** The description of the audit log entry for a request. */
     public static final String REQUEST = "emergency";
 
+    /** The description of the audit log entry for an organization that ends its own access. */
+    public static final String END = "emergency end";
+
     /** The description of the audit log entry for a review, which the number of the request follows. */
     public static final String REVIEW = "emergency review ";
 
