@@ -114,15 +114,32 @@ export const confidentiality = (resource) => highestLevel([
 export const levelOf = ({ resource, restricted }) => highestLevel([{ code: confidentiality(resource) }, { code: restricted }]);
 
 /**
+ * Returns a resource with exactly this level, or without one. Its other security labels stay.
+ *
+ * @type {(resource: any, level: Level | undefined) => any}
+ */
+export function withLevel(resource, level) {
+  const isOther = (/** @type {any} */ coding) => !CONFIDENTIALITY_SYSTEMS.includes(coding?.system) && !highestLevel([coding]);
+  const { meta: { security: stored, ...meta } = /** @type {any} */ ({}), ...result } = resource;
+  const security = [...many(stored).filter(isOther), ...level ? [{ system: CONFIDENTIALITY, code: level }] : []];
+  if (security.length > 0) meta.security = security;
+  if (Object.keys(meta).length > 0) result.meta = meta;
+  if (resource.resourceType === 'DocumentReference') {
+    result.securityLabel = many(resource.securityLabel).map((label) => (many(label?.coding).every(isOther) ? label : { coding: many(label.coding).filter(isOther) }))
+      .filter((label) => label?.coding?.length !== 0);
+    if (result.securityLabel.length === 0) delete result.securityLabel;
+  }
+  return result;
+}
+
+/**
  * Adds the level of an entry to a resource that lacks it. Without that label, a new version would be shared.
  *
  * @type {(entry: LabeledEntry, resource: any) => any}
  */
 export function withLevelOf(entry, resource) {
   const code = levelOf({ ...entry, resource });
-  if (code === confidentiality(resource)) return resource;
-  const others = many(resource.meta?.security).filter((label) => label?.system !== CONFIDENTIALITY);
-  return { ...resource, meta: { ...resource.meta, security: [...others, { system: CONFIDENTIALITY, code }] } };
+  return code === confidentiality(resource) ? resource : withLevel(resource, code);
 }
 
 /**

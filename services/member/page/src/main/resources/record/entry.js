@@ -5,6 +5,7 @@ import { correctMistake } from './change.js';
 import { terms } from './chart/line-words.js';
 import { labels } from './chart/words.js';
 import { followFindings, rowWarnings } from './clinical-warnings/rows.js';
+import { labelOffer } from './confidentiality/label-button.js';
 import { confidentiality } from './consent-terms.js';
 import { entryActions, resettleButton, retractButton, separateButton } from './editing/actions.js';
 import { el } from './element.js';
@@ -107,6 +108,7 @@ async function elements(entry, view) {
 
 /** Opens the details of an entry. */
 export function openEntry(entry, view) {
+  const label = labelOffer(entry, view);
   const box = dialog(view.record.title(entry),
     el('div', { class: 'entry-summary', tabindex: '-1', autofocus: true }, qualifiers(entry, view), details(entry, view), variants(entry, view), source(entry, view),
       rowWarnings(entry, view), allEntries(entry, view)),
@@ -115,8 +117,10 @@ export function openEntry(entry, view) {
     originalParts(entry, view),
     lazyDetails(labels.source, () => el('pre', { class: 'source' }, JSON.stringify(withoutStamp(entry.resource), null, 2))),
     lazyDetails(words.history, () => history(view, entry)),
+    label.note,
     el('p', { class: 'buttons' },
       entryActions(entry, view),
+      label.button,
       mayCorrect(view.claims) && entry.author === view.record.organization && view.record.isOwn(entry.card)
         && (['MedicationRequest', 'MedicationStatement'].includes(entry.type) ? retractButton : correctMistake)(entry, view),
       button(words.close, () => box.close())));

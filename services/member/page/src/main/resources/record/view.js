@@ -8,7 +8,7 @@ import { isGuardian, isPatientOrGuardian, isScopeLimited } from './permissions.j
  *
  * @typedef {{card: string, type: string, id: string, version: string, author: string, at?: number, resource: any, effect?: string, excluded?: string[],
  *   refusal?: import('./consent-terms.js').Refusal, derivedFrom?: string,
- *   firstAuthor?: string, restricted?: string, line?: import('./lines.js').Line, reading: import('./entries.js').Reading, source?: string,
+ *   firstAuthor?: string, site?: string, section?: string, restricted?: string, line?: import('./lines.js').Line, reading: import('./entries.js').Reading, source?: string,
  *   date?: string, traits?: string[], dosage?: string, result?: import('./entries.js').Result, rivals?: import('./entries.js').Rival[],
  *   billing?: {charge?: string, paid?: string, state?: string, posting?: string}}} Entry
  */

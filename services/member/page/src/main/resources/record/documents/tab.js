@@ -2,9 +2,10 @@
 
 import { growingPart, loadControl } from '../chart/load-more.js';
 import { labels } from '../chart/words.js';
+import { labelOffer } from '../confidentiality/label-button.js';
 import { addButton, entryActions } from '../editing/actions.js';
 import { el } from '../element.js';
-import { name, source } from '../entry.js';
+import { labelsOf, name, source } from '../entry.js';
 import { button, dialog, list, part, quiet } from '../parts.js';
 import { formatCode } from '../format/datatypes.js';
 import { distinct, join, many, textOf } from '../format/json.js';
@@ -94,9 +95,9 @@ function preview({ resource }) {
 function open(row, view) {
   const { record } = view;
   const content = el('div', {});
-  const box = dialog([record.title(row.entry), record.read(row.entry).labels.map(label), replacedLabel(row)],
+  const box = dialog([record.title(row.entry), labelsOf(row.entry, view).map(label), replacedLabel(row)],
     el('div', { class: 'document-head' }, quiet(join(' · ', [record.patient && record.title(record.patient), facts(row, view)])),
-      el('p', { class: 'buttons' }, entryActions(row.entry, view), button(pageWords.close, () => box.close(), { autofocus: true }))),
+      el('p', { class: 'buttons' }, entryActions(row.entry, view), labelOffer(row.entry, view).button, button(pageWords.close, () => box.close(), { autofocus: true }))),
     row.isSuperseded && el('p', { class: 'notice' }, words.superseded),
     content);
   appendViewer(row.entry, view, content);
