@@ -1,6 +1,7 @@
 // Corrects what an entry says, value by value, and proposes it again: the answer to a refusal.
 
 import { changeDialog, hasNumbers, latestVersion, submission } from './change.js';
+import { labelControl } from './confidentiality/control.js';
 import { el } from './element.js';
 import { isRawMessage } from './record.js';
 import { elementLabel } from './format/elements.js';
@@ -55,15 +56,17 @@ export async function replacedVersions({ card, entries }, { record, server }) {
 /** @param report of a change that was not accepted. Each of its entries has a reading. */
 export function answerRefusal(report, view) {
   const inputs = report.entries.map(({ resource }) => (isRawMessage(resource) ? [] : values(resource).map(input)));
+  const label = report.section === 'medical'
+    && labelControl(view, report.entries.map(({ resource }) => ({ card: report.card, author: view.record.organization, site: view.consortium.site?.id, resource })));
   changeDialog(view, {
     title: words.answer,
     submit: words.sendAgain,
-    fields: report.entries.map((entry, index) => el('fieldset', {}, el('legend', {}, view.record.title(entry)), inputs[index].map((each) => each.row))),
+    fields: [report.entries.map((entry, index) => el('fieldset', {}, el('legend', {}, view.record.title(entry)), inputs[index].map((each) => each.row))), label && label.element],
     prepare: async () => {
       const shown = await replacedVersions(report, view);
       const { entries } = hasNumbers(report.entries.map(({ resource }) => resource)) ? await view.server.ask(`/v1/proposals/${report.change}`, { parse: parseExactly }) : report;
       const resources = entries.map(({ resource }, index) => corrected(resource, inputs[index].flatMap((each) => each.changes())));
-      return submission(view, report.card, resources, 'corrected after a refusal', { shown });
+      return submission(view, report.card, label ? resources.map(label.apply) : resources, 'corrected after a refusal', { shown });
     },
   });
 }

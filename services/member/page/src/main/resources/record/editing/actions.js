@@ -2,6 +2,7 @@
 
 import { currentEntries } from '../attribution.js';
 import { terms } from '../chart/line-words.js';
+import { withLabelControl } from '../confidentiality/control.js';
 import { button, dialog, failure } from '../parts.js';
 import { words as shared } from '../words.js';
 import { menuButton } from './menu.js';
@@ -46,7 +47,7 @@ async function open(control, label, view, create) {
     const show = await loadUnlessAbandoned(control, async () => {
       const [{ openForm }, catalog] = [await import('./forms.js'), await import('./catalog.js')];
       const form = await create(catalog);
-      return () => openForm(view, form);
+      return () => openForm(view, withLabelControl(view, form));
     });
     if (!show) return;
     // The details of an entry would be out of date after the change.
@@ -60,7 +61,7 @@ async function open(control, label, view, create) {
 }
 
 /** @type {(label: string, view: View, create: FormFactory, attributes?: Record<string, string>) => HTMLElement} */
-function formButton(label, view, create, attributes = {}) {
+export function formButton(label, view, create, attributes = {}) {
   const control = button(label, () => open(control, label, view, create), { class: 'edit', ...attributes });
   return control;
 }

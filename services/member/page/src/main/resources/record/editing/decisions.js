@@ -48,6 +48,7 @@ export const separateForm = (entry, view, patient) => ({
   title: terms.separate,
   submit: terms.separate,
   reason: 'entries reconciled',
+  setsLabel: true,
   fields: [el('p', {}, terms.separateQuestion(view.record.title(entry), sourceName(entry, view))), input('reason')],
   writes: (values, context) => [newEntry(patient.card, decision(decisionElements('separated', [entry], []), values, about(patient, context)))],
 });

@@ -26,6 +26,7 @@ import { submissionOf } from './writes.js';
  * @property {Entry[]} [entries] the entries of which the form writes new versions
  * @property {Entry[]} [replaced] the entries that the form replaces without a new version, such as the dispenses of an old dose
  * @property {boolean} [hasWarnings] whether the service is asked for clinical warnings before saving
+ * @property {boolean} [setsLabel] whether the form decides the confidentiality itself, and so gets no control for it
  * @property {string} [refusalHint] is added to the reasons for which the change was refused
  * @property {(writes: Write[]) => Promise<import('../change.js').Submission>} [send] replaces the submission through the REST API
  */

@@ -91,6 +91,7 @@ export function settleForm(entry, view) {
     title: terms.settle,
     submit: terms.settle,
     reason: 'entries reconciled',
+    setsLabel: true,
     entries,
     fields: [el('fieldset', { onchange }, el('legend', {}, terms.settleQuestion), choices), orders.entries.length + orders.locked.length > 0 && offer, input('reason')],
     refusalHint: words.notices.settledMeanwhile,
