@@ -55,9 +55,9 @@ final class Marker {
                 .require(EnumSet.of(Exposure.STORED, Exposure.HISTORY), organizations);
     }
 
-    /** Declares the organizations that had the marker before it was labeled. They keep it as an earlier version. */
+    /** Declares the organizations that had the marker before it was labeled. They store it, but serve it to no user. */
     Marker labeledAfterReaching(OrganizationId... organizations) {
-        return allow(EnumSet.of(Exposure.STORED, Exposure.JOURNAL, Exposure.HISTORY), organizations)
+        return allow(EnumSet.of(Exposure.STORED, Exposure.JOURNAL), organizations)
                 .erasedAfterReaching(organizations);
     }
 
