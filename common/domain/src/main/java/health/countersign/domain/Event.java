@@ -1,5 +1,6 @@
 package health.countersign.domain;
 
+import java.util.Optional;
 import health.countersign.domain.ReviewResponse.Approval;
 import health.countersign.domain.ReviewResponse.Refusal;
 import java.time.Instant;
@@ -136,8 +137,15 @@ public sealed interface Event {
     /**
      * An organization sends the encrypted content of a committed change to readers that are missing that content. The
      * readers can verify the content against the hash in the change's header.
+     *
+     * @param appended the time at which Kafka first appended the change, if the sender knows it. It is not signed, and
+     *     travels in a Kafka header instead of the serialized event.
      */
-    record ContentGiven(ChangeId change, Bytes ciphertext) implements Event {}
+    record ContentGiven(ChangeId change, Bytes ciphertext, Optional<Instant> appended) implements Event {
+        public ContentGiven(ChangeId change, Bytes ciphertext) {
+            this(change, ciphertext, Optional.empty());
+        }
+    }
 
     /**
      * A member signed an amendment to the consortium document. The event carries that member's copy of the amendment,

@@ -103,7 +103,7 @@ public final class EventLog {
      *     AppendFailedException} if it is unknown whether the record was stored.
      */
     public Future<Position> append(Topic topic, int lane, String key, List<Event> events) {
-        return append(topic, lane, key, EventCodec.encode(events));
+        return append(topic, lane, key, EventCodec.encode(events), events);
     }
 
     /** Appends events as one record and returns the broker's append time. */
@@ -125,16 +125,22 @@ public final class EventLog {
      * List)}.
      */
     public Future<Position> append(Topic topic, int lane, String key, byte[] encoded) {
+        return append(topic, lane, key, encoded, List.of());
+    }
+
+    private Future<Position> append(Topic topic, int lane, String key, byte[] encoded, List<Event> events) {
         if (encoded.length > MAX_RECORD_BYTES) {
             return Future.failedFuture(new RecordTooLargeException(encoded.length));
         }
-        return send(new ProducerRecord<>(topic.wire(), lane, key, encoded));
+        ProducerRecord<String, byte[]> record = new ProducerRecord<>(topic.wire(), lane, key, encoded);
+        ChangeTimeHeader.write(record.headers(), events);
+        return send(record);
     }
 
     /** Appends the events in order. If they do not fit into one Kafka record, they are split across several records. */
     public Future<Void> appendAll(Topic topic, int lane, String key, List<Event> events) {
         return Future.join(EventCodec.encodeAll(events).stream()
-                        .map(record -> append(topic, lane, key, record))
+                        .map(record -> append(topic, lane, key, record, events))
                         .toList())
                 .mapEmpty();
     }

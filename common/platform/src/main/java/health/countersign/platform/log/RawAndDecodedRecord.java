@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.header.Headers;
 
 /**
  * A fetched Kafka record with its decoded content. The record's raw bytes are kept too, until the record has been
@@ -37,6 +38,10 @@ public record RawAndDecodedRecord(
             return events.stream().allMatch(lane::accepts) ? this : new Decoded(bytes, "record-of-another-lane");
         }
 
+        private Decoded withChangeTimes(Headers headers) {
+            return reason.isEmpty() ? new Decoded(bytes, ChangeTimeHeader.read(headers, events)) : this;
+        }
+
         byte[] bytes() {
             return bytes;
         }
@@ -48,7 +53,7 @@ public record RawAndDecodedRecord(
 
     static RawAndDecodedRecord of(ConsumerRecord<String, Decoded> record) {
         TopicLane lane = new TopicLane(Topic.of(record.topic()).orElseThrow(), record.partition());
-        Decoded content = record.value() == null ? EventCodec.Deserializer.EMPTY : record.value();
+        Decoded content = record.value() == null ? EventCodec.Deserializer.EMPTY : record.value().withChangeTimes(record.headers());
         Instant appended = Instant.ofEpochMilli(record.timestamp());
         return new RawAndDecodedRecord(
                 lane.at(record.offset()), record.leaderEpoch(), appended, record.key(), content.checkLane(lane));

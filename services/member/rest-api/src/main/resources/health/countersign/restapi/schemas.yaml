@@ -427,9 +427,9 @@ Restricted:
   enum: ["N", "R", "V"]
 At:
   description: |
-    The time at which the organizations received the change, in milliseconds since 1970-01-01 UTC. The field is absent
-    while the change is still being sent, and if this organization obtained the change only from the ledger. If a change
-    had to be sent again, organizations can report different times.
+    The time at which the change was published, in milliseconds since 1970-01-01 UTC. A committed change has the same
+    time at every organization, even at one that received it later. The field is absent while the change is still being
+    sent, and if neither Kafka nor the organization that provided the content stated the time.
   type: integer
 Awaiting:
   description: The organizations that have not responded yet and whose approval could still decide the change.

@@ -1,5 +1,6 @@
 package health.countersign.member.keyrecovery;
 
+import java.time.Duration;
 import health.countersign.consortium.keys.PrivateWrappingKey;
 import health.countersign.consortium.keys.SectionKeySet;
 import health.countersign.domain.Bytes;
@@ -41,10 +42,11 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Imports the missing section keys and change contents that another organization sent at this organization's request.
- * The received data is checked against the hashes on the ledger, so a sender of false data can do no harm.
+ * The received data is checked against the hashes on the ledger, so a sender cannot forge it.
  */
 record KeyRecoveryReceiver(LocalMember self, SqlSession session, Instant now) {
     private static final Logger LOG = LoggerFactory.getLogger(KeyRecoveryReceiver.class);
+    private static final Duration MAX_CLOCK_SKEW = Duration.ofMinutes(10);
 
     /**
      * The result of importing section keys or encrypted content from one Kafka record.
@@ -99,7 +101,7 @@ record KeyRecoveryReceiver(LocalMember self, SqlSession session, Instant now) {
             } else if (event instanceof ContentGiven received) {
                 findAwaitingChange(received)
                         .filter(change -> isSigned(received, change))
-                        .ifPresent(change -> store(change, received.ciphertext(), record.appendTime(), importResult));
+                        .ifPresent(change -> store(change, received, importResult));
             }
         }
         for (Event event : record.events()) {
@@ -111,7 +113,7 @@ record KeyRecoveryReceiver(LocalMember self, SqlSession session, Instant now) {
                 findAwaitingChange(received)
                         .filter(change ->
                                 new ChangeRedactor(self, session, now).accepts(change.header(), received.ciphertext()))
-                        .ifPresent(change -> store(change, received.ciphertext(), record.appendTime(), importResult));
+                        .ifPresent(change -> store(change, received, importResult));
             }
         }
         return importResult;
@@ -164,16 +166,22 @@ record KeyRecoveryReceiver(LocalMember self, SqlSession session, Instant now) {
      * Stores a change's encrypted content that was recovered from another organization. The content is then processed
      * as if it had arrived with the original proposal.
      */
-    private void store(Proposal proposal, Bytes ciphertext, Instant appended, ImportResult importResult) {
+    private void store(Proposal proposal, ContentGiven received, ImportResult importResult) {
         ProposalTable proposals = new ProposalTable(session);
         if (proposals.state(proposal.id()).isPresent()) {
-            proposals.reopen(proposal.id(), ciphertext);
+            proposals.reopen(proposal.id(), received.ciphertext());
         } else {
-            proposals.addRecovered(proposal, ciphertext, appended);
+            proposals.addRecovered(proposal, received.ciphertext(), received.appended().filter(time -> isPossible(time, proposal.header())));
         }
         new CommittedContentApplier(self, session, now).materialize(proposal);
         Header header = proposal.header();
         importResult.sections().add(new KeyRequestRecordKey(header.card(), header.section(), self.id()));
+    }
+
+    /** Nobody signs the time of a change, so the sender is trusted only within the limits of the signed deadline. */
+    private static boolean isPossible(Instant appended, Header change) {
+        Instant earliest = change.deadline().minus(Header.MAX_DEADLINE).minus(MAX_CLOCK_SKEW);
+        return !appended.isBefore(earliest) && !appended.isAfter(change.deadline().plus(MAX_CLOCK_SKEW));
     }
 
     private void importData(

@@ -245,7 +245,7 @@ record MissingKeyAndContentProvider(LocalMember self, SqlSession session, Instan
             EscrowTable.Copy copy = new EscrowTable(session).find(change).orElseThrow();
             records.put(
                     change,
-                    List.of(new RestrictedKeyGiven(change, copy.key()), new ContentGiven(change, copy.ciphertext())));
+                    List.of(new RestrictedKeyGiven(change, copy.key()), withTime(change, copy.ciphertext())));
             bytes += copy.ciphertext().length();
         }
         return records;
@@ -293,6 +293,10 @@ record MissingKeyAndContentProvider(LocalMember self, SqlSession session, Instan
      */
     private Optional<ContentGiven> content(ChangeId change) {
         Optional<Bytes> ciphertext = new ProposalTable(session).find(change).flatMap(StoredProposal::ciphertext);
-        return ciphertext.map(bytes -> new ContentGiven(change, bytes));
+        return ciphertext.map(bytes -> withTime(change, bytes));
+    }
+
+    private ContentGiven withTime(ChangeId change, Bytes ciphertext) {
+        return new ContentGiven(change, ciphertext, new ProposalTable(session).firstAppendTime(change));
     }
 }

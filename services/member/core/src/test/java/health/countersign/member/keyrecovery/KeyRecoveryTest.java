@@ -1,5 +1,8 @@
 package health.countersign.member.keyrecovery;
 
+import health.countersign.domain.ChangeId;
+import health.countersign.member.reviewer.ProposalDelivery;
+import health.countersign.store.proposal.ProposalTable;
 import static health.countersign.member.InMemoryConsortium.change;
 import static health.countersign.member.InMemoryConsortium.observation;
 import static health.countersign.member.InMemoryConsortium.opening;
@@ -38,6 +41,9 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.NullSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class KeyRecoveryTest extends InMemoryConsortiumTestBase {
     private static final List<String> OTHERS = List.of("hospital-a", "clinic", "billing-office", "insurer");
@@ -112,6 +118,44 @@ class KeyRecoveryTest extends InMemoryConsortiumTestBase {
         assertThat(requester.names(card))
                 .containsExactlyInAnyOrder("Patient/p1", "Observation/o0", "Observation/o1", "Observation/o2");
         assertThat(dueRequests()).isEmpty();
+    }
+
+    @Test
+    void recoveredChangeHasTheTimeOfItsFirstPublication() {
+        ProposalSubmitted opening = hospital.sign(opening(card));
+        Instant first = InMemoryConsortium.NOW.minusSeconds(5);
+        hospital.write(session -> ProposalDelivery.deliver(hospital.reviewer(), session, opening, first));
+        deliverToOthersAndCommit(opening); // The hospital reads this as a retransmission.
+        KeyRequest request = dueRequests().get(0);
+
+        RecoveryPayload response = hospital.read(session ->
+                        new MissingKeyAndContentProvider(hospital.self(), session, InMemoryConsortium.NOW).respond(request))
+                .orElseThrow();
+        receive(requester, response.keys().get(0));
+
+        assertThat(timeOf(opening, hospital)).contains(first);
+        assertThat(timeOf(opening, requester)).contains(first);
+    }
+
+    @ParameterizedTest
+    @NullSource
+    @ValueSource(strings = {"2020-01-01T00:00:00Z", "2030-01-01T00:00:00Z"})
+    void recoveredChangeHasNoTimeIfTheSenderStatesNoneOrAnImpossibleOne(Instant stated) {
+        ProposalSubmitted opening = hospital.sign(opening(card));
+        deliverToOthersAndCommit(opening);
+        ChangeId change = opening.proposal().id();
+        Event keys = firstResponse(dueRequests().get(0)).keys().get(0).get(0);
+
+        receive(requester, List.of(keys, new ContentGiven(change, opening.ciphertext(), Optional.ofNullable(stated))));
+
+        assertThat(requester.names(card)).containsExactly("Patient/p1");
+        assertThat(timeOf(opening, requester)).isEmpty();
+        boolean isSignedLocally = requester.read(session -> new ProposalTable(session).isSignedLocally(change));
+        assertThat(isSignedLocally).isFalse();
+    }
+
+    private static Optional<Instant> timeOf(ProposalSubmitted change, MemberNode node) {
+        return node.read(session -> new ProposalTable(session).summary(change.proposal().id())).orElseThrow().appended();
     }
 
     @Test

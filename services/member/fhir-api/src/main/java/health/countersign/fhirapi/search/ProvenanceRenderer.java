@@ -1,5 +1,6 @@
 package health.countersign.fhirapi.search;
 
+import health.countersign.store.proposal.ProposalTable;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -87,7 +88,8 @@ record ProvenanceRenderer(SqlSession session, ResourceAccessPolicy access, Organ
         ArrayNode versions = provenance.putArray("target");
         targets.forEach(target ->
                 versions.addObject().put("reference", target.type() + "/" + target.name() + "/_history/" + id.hex()));
-        provenance.put("recorded", time);
+        // Incremental readers need the arrival in lastUpdated. The change itself has the same time everywhere.
+        provenance.put("recorded", new ProposalTable(session).firstAppendTime(id).map(Instant::toString).orElse(time));
         ArrayNode agents = provenance.putArray("agent");
         addAgent(agents, "author", evidence.header().author().value());
         for (Approval approval : evidence.approvals()) {

@@ -284,11 +284,15 @@ public record ProposalTable(SqlSession session) {
         }
     }
 
-    /** Stores a committed change whose content another organization has sent at the given time. */
-    public void addRecovered(Proposal proposal, Bytes ciphertext, Instant sent) {
-        add(proposal, ProposalState.COMMITTED, ContentState.WAITING, Optional.of(sent), Optional.of(ciphertext));
+    /**
+     * Stores a committed change whose content another organization has sent.
+     *
+     * @param appended the time at which Kafka first appended the proposal; empty if the sender did not state it
+     */
+    public void addRecovered(Proposal proposal, Bytes ciphertext, Optional<Instant> appended) {
+        add(proposal, ProposalState.COMMITTED, ContentState.WAITING, appended, Optional.of(ciphertext));
         session.queueUpdate(
-                "UPDATE proposals SET recovered = 1 WHERE change_id = ?",
+                "UPDATE proposals SET recovered = 1, made_here = 0 WHERE change_id = ?",
                 proposal.id().hex());
     }
 
@@ -361,8 +365,12 @@ public record ProposalTable(SqlSession session) {
         return early;
     }
 
+    /**
+     * Marks a proposal as committed, and dates it by its first appearance in Kafka. Organizations may have read
+     * different numbers of retransmissions by then, but all of them have the same first one.
+     */
     public void committed(ChangeId change) {
-        session.queueUpdate("UPDATE proposals SET state = 'committed' WHERE change_id = ?", change.hex());
+        session.queueUpdate("UPDATE proposals SET state = 'committed', appended = " + FIRST_APPEND + " WHERE change_id = ?", change.hex());
     }
 
     public void setContentState(ChangeId change, ContentState content) {
