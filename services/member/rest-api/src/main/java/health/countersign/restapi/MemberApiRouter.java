@@ -129,7 +129,7 @@ public record MemberApiRouter(
         CardResponseWriter responses = new CardResponseWriter(member.files());
         new ReadApi(self, store, waiters, clock, reports, cards, responses, auditor).mount(router);
         new ProgressApi(self, store, waiters, clock, reports).mount(router);
-        new PatientAccessLogApi(self, store, remote.reads(), auditor).mount(router);
+        new PatientAccessLogApi(self, store, remote.reads(), auditor, clock).mount(router);
         new ImportGapApi(self, store, auditor).mount(router);
         proofApi(member).mount(router);
         new CardEmergenciesApi(self, store, auditor).mount(router);

@@ -1,5 +1,9 @@
 package health.countersign.restapi;
 
+import health.countersign.member.card.CardRestrictions;
+import health.countersign.member.card.PeerDisclosurePolicy;
+import health.countersign.platform.http.ProblemException;
+import java.time.InstantSource;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -22,7 +26,6 @@ import health.countersign.platform.http.Problem;
 import health.countersign.platform.http.Problems;
 import health.countersign.platform.http.PurposeOfUseParser;
 import health.countersign.store.engine.SqlSession;
-import health.countersign.store.ledger.HistoryGrantTable;
 import io.vertx.core.Future;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
@@ -35,7 +38,7 @@ import org.slf4j.LoggerFactory;
  * log, so a request names the organization to query. The patient calls their own organization's service, which forwards
  * the request to the named organization.
  */
-record PatientAccessLogApi(LocalMember self, StoreExecutor store, RemoteAuditLogClient remote, AccessAuditor auditor) {
+record PatientAccessLogApi(LocalMember self, StoreExecutor store, RemoteAuditLogClient remote, AccessAuditor auditor, InstantSource clock) {
     private static final Logger LOG = LoggerFactory.getLogger(PatientAccessLogApi.class);
 
     void mount(Router router) {
@@ -89,6 +92,9 @@ record PatientAccessLogApi(LocalMember self, StoreExecutor store, RemoteAuditLog
                     if (!new CardHolderFinder(self, session).of(card).contains(service)) {
                         throw Problems.notFound();
                     }
+                    if (!service.equals(caller.organization())) {
+                        requireNotExcluded(session, card, caller);
+                    }
                 })
                 .compose(v ->
                         local ? readLocal(card, page) : Future.succeededFuture(Optional.<RedactedAccessLogPage>empty()))
@@ -122,11 +128,25 @@ record PatientAccessLogApi(LocalMember self, StoreExecutor store, RemoteAuditLog
      * Fails with 404 unless the organization that requests the audit log shares the card or has had read access to it.
      */
     private void requireParty(SqlSession session, CardId card, OrganizationId organization) {
-        boolean hasRead = self.visibleParties(session, card).isPresent()
-                && self.document().organization(organization).isPresent()
-                && new HistoryGrantTable(session).of(card).contains(organization);
+        boolean hasRead = self.document().organization(organization).isPresent()
+                && new CardHolderFinder(self, session).of(card).contains(organization);
         if (!hasRead && !self.shares(session, card, organization)) {
             throw Problems.notFound();
+        }
+    }
+
+    /**
+     * Fails with 403 if the patient has excluded the caller's organization. A log shows where the patient is treated,
+     * and that organization could read it, or request it without her.
+     */
+    private void requireNotExcluded(SqlSession session, CardId card, Caller caller) {
+        if (CardRestrictions.committed(session, card, clock.instant()).excludes(caller.organization())) {
+            throw new ProblemException(
+                    403,
+                    PeerDisclosurePolicy.RESTRICTED,
+                    "Sharing is restricted",
+                    "The patient has excluded %s, so other organizations do not send it their audit logs. Request the log at an organization that is not excluded."
+                            .formatted(caller.organization()));
         }
     }
 

@@ -2233,7 +2233,11 @@ paths:
           content: {application/json: {schema: {$ref: "#/components/schemas/NamelessReads"}}}
         "400": {$ref: "#/components/responses/Malformed"}
         "401": {$ref: "#/components/responses/Unauthenticated"}
-        "403": {$ref: "#/components/responses/Forbidden"}
+        "403":
+          description: |
+            `forbidden`: the token does not allow this request.
+            `sharing-restricted`: the patient has excluded the organization through which the log is requested.
+          content: {application/problem+json: {schema: {$ref: "#/components/schemas/Problem"}}}
         "404": {$ref: "#/components/responses/NotFound"}
         "502":
           description: |

@@ -2,6 +2,7 @@ package health.countersign.server;
 
 import static health.countersign.platform.http.JsonTemplates.objects;
 import static health.countersign.processes.Eventually.await;
+import static health.countersign.processes.Eventually.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.buffer.Buffer;
@@ -87,6 +88,21 @@ class ReadsElsewhereIT extends MemberApiTestBase {
             consortium.start("clinic");
             startHerHospitalLast();
         }
+    }
+
+    @Test
+    void formerPartyGetsTheLogsButAnExcludedOneDoesNot() throws Exception {
+        JsonObject handover = JsonObject.of(
+                "parties", List.of("billing-office", "clinic", "hospital-a", "insurer"), "history", false);
+        committed("hospital-a", post("hospital-a", "/v1/cards/" + card + "/parties", handover).bodyAsJsonObject());
+        expect(200, getAuditLog(card, "hospital-a"));
+
+        commit("hospital-a", card, exclusion(patient, "hospital-b"));
+
+        until(() -> getAuditLog(card, "hospital-a").statusCode() == 403);
+        assertThat(getAuditLog(card, "hospital-a").bodyAsJsonObject().getString("code")).isEqualTo("sharing-restricted");
+        expect(403, await(consortium.get("hospital-a", "hospital-b", "/v1/cards/" + card + "/reads/hospital-a")));
+        expect(200, getAuditLog(card, "hospital-b"));
     }
 
     @Test
