@@ -1,10 +1,11 @@
 // Shows what the browser finds when it checks entries against the ledger. Nobody's word counts, this service's included.
 
+import { arrivingChanges, isLocked } from './card-flags.js';
 import { verifyDirectoryMedications } from './directory-proof.js';
 import { el } from './element.js';
 import { button, failure, quiet } from './parts.js';
 import { ProofDisclosureTracker } from './proof-disclosure.js';
-import { rereadingChart, withAllEntries } from './shown-cards.js';
+import { findOutdated, rereadingChart, withAllEntries } from './shown-cards.js';
 import { mayLackEntries } from './warnings.js';
 import { words } from './words.js';
 
@@ -23,8 +24,8 @@ export const shown = (steps, consortium) => el('ul', { class: 'differences' }, s
 /**
  * A button that is replaced by the findings of its check. What could not be checked is never reported as correct.
  *
- * Each finding has a `data-finding` attribute (passed, failed, unchecked or checking), and each change sends a `finding`
- * event. The verification badge is derived from both.
+ * Each finding has a `data-finding` attribute (passed, failed, locked, arriving, unchecked or checking), and each change
+ * sends a `finding` event. The verification badge is derived from both.
  *
  * @param begin returns the findings. It receives a function that reports progress, and one that repeats the check.
  * @param soon whether the check starts automatically when the browser is idle
@@ -58,12 +59,22 @@ const whenIdle = (task) => (globalThis.requestIdleCallback ? requestIdleCallback
 export const verdict = (ok, text, ...more) => el('div', { class: ok ? 'right' : 'alarm', role: ok ? 'status' : 'alert', 'data-finding': ok ? 'passed' : 'failed' },
   el('p', {}, `${ok ? '✓' : '✕'} ${text}`), more);
 
-export const unchecked = (...text) => el('p', { class: 'notice', 'data-finding': 'unchecked' }, text);
+const notice = (finding, ...text) => el('p', { class: 'notice', 'data-finding': finding }, text);
+
+export const unchecked = (...text) => notice('unchecked', ...text);
+
+const reloadButton = (view) => button(words.reload, () => view.refresh());
+
+/** Reports the displayed entries that the service has replaced or stopped showing since. */
+const outdatedNotice = (outdated, view) => outdated.count > 0
+  && notice(outdated.isLocked ? 'locked' : 'unchecked', words.outdated(outdated.count), ' ', reloadButton(view));
 
 export const checkEntry = (entry, view, soon = false) => check(words.check, async () => {
   const disclosure = new ProofDisclosureTracker(view);
   const steps = await (await checker()).verify(entry.card, entry, disclosure.ask);
   if (disclosure.cannotCheck(entry)) return [unchecked(words.notDisclosed(1))];
+  const outdated = await findOutdated(view, disclosure.lacksOnlyContent({ entry, steps }) ? [{ card: entry.card, entry }] : []);
+  if (outdated.count > 0) return [outdatedNotice(outdated, view)];
   return [verdict(isRight(steps), isRight(steps) ? words.right : words.wrong), shown(steps, view.consortium)];
 }, soon);
 
@@ -77,22 +88,24 @@ function missing(found, view, isPartial = false) {
   const [hidden, newer, wrong, faults] = ['hidden', 'newer', 'wrong', 'faults'].map((kind) => found.flatMap((each) => each[kind]));
   const [gaps, closed] = ['gaps', 'closed'].map((kind) => found.reduce((sum, each) => sum + (each[kind] ?? 0), 0));
   const lacks = hidden.length + gaps;
+  const isComplete = !isPartial && !lacks && !wrong.length && !newer.length && arrivingChanges(view.record).size === 0;
   return [
     lacks && verdict(false, words.missing(lacks), el('ul', {}, hidden.map(gap(view)), gaps > 0 && el('li', {}, words.withheld(gaps)))),
     wrong.length && verdict(false, words.neverCounted(wrong.length), el('ul', {}, wrong.map((each) => el('li', {}, each.reading ? view.record.title(each) : `${each.type}/${each.id}`)))),
-    !isPartial && !lacks && !wrong.length && verdict(true, view.record.cardsWithFlag('entries-withheld').length ? words.nothingElseMissing : words.nothingMissing),
-    newer.length && unchecked(words.newer(newer.length), ' ', button(words.reload, () => view.refresh())),
+    isComplete && verdict(true, view.record.cardsWithFlag('entries-withheld').length ? words.nothingElseMissing : words.nothingMissing),
+    newer.length && notice('arriving', words.newer, ' ', reloadButton(view)),
     !isPartial && closed && quiet(words.notShared(closed)),
     faults.length && quiet(words.faults(faults.length)),
   ].flat().filter(Boolean);
 }
 
 /** What the ledger says of erasures on these cards. */
-function erasures(found, view) {
-  const [invented, kept] = ['invented', 'kept'].map((kind) => found.flatMap((each) => each[kind]));
+function erasures(found, view, outdated) {
+  const invented = found.flatMap((each) => each.invented);
+  const kept = found.flatMap((each) => each.kept).filter((entry) => !outdated.has(entry));
   return [
     invented.length && verdict(false, words.erasureInvented([...new Set(invented)].map((each) => words.sections[each]).join(', '))),
-    kept.length && [verdict(false, words.erasedKept(kept.length)), button(words.reload, () => view.refresh())],
+    kept.length && [verdict(false, words.erasedKept(kept.length)), reloadButton(view)],
     !invented.length && !kept.length && found.some((each) => each.signed) && verdict(true, words.erasureSigned),
   ].flat();
 }
@@ -107,7 +120,9 @@ const checkLanes = (cards, view, isOptional = false) => check(isOptional ? words
   const { complete } = await checker();
   const found = [];
   for (const card of cards) found.push(await complete(await withAllEntries(view, card), rereadingChart(view, asker(view)), (read) => progress(read)));
-  return [...missing(found, view), heads(words.head, found)];
+  const outdated = await findOutdated(view, found.flatMap(({ wrong }, at) => wrong.map((entry) => ({ card: cards[at].card, entry }))));
+  const current = found.map((each) => ({ ...each, wrong: each.wrong.filter((entry) => !outdated.has(entry)) }));
+  return [...missing(current, view), outdatedNotice(outdated, view), heads(words.head, found)].filter(Boolean);
 }, false, isOptional);
 
 /** What a good result does not tell: others' cards are on the lane, too, so patients do not read it. */
@@ -156,21 +171,29 @@ export const checkRecord = (view, isRequired) => check(words.checkAll, async (pr
     if (found.missing) numbered.push(found.missing);
     else others.push(card);
   }
+  const checkable = results.filter(({ entry }) => !disclosure.cannotCheck(entry));
+  const outdated = await findOutdated(view, [
+    ...checkable.filter((each) => disclosure.lacksOnlyContent(each)).map(({ entry }) => ({ card: entry.card, entry })),
+    ...erased.flatMap(({ kept }, at) => kept.map((entry) => ({ card: cards[at].card, entry }))),
+  ]);
   const directory = await verifyDirectoryMedications(view);
-  results.push(...directory.checked);
-  const checked = results.filter(({ entry }) => !disclosure.cannotCheck(entry));
-  const undisclosed = results.length - checked.length + directory.withheld;
+  const checked = [...checkable.filter(({ entry }) => !outdated.has(entry)), ...directory.checked];
+  const undisclosed = results.length - checkable.length + directory.withheld;
+  const arriving = arrivingChanges(view.record).size;
   const wrong = checked.filter(({ steps }) => !isRight(steps));
   // That nothing is missing is said only if it is known of all cards.
   const tells = !others.length || numbered.some((each) => each.gaps || each.hidden.length);
   return [
     checked.length > 0 && (wrong.length === 0 ? verdict(true, (isWhole ? words.allRight : words.allLoadedRight)(checked.length)) : verdict(false, words.someWrong(wrong.length, checked.length),
       el('ul', {}, wrong.map(({ entry, steps }) => el('li', {}, el('strong', {}, view.record.title(entry)), shown(steps, view.consortium)))))),
+    outdatedNotice(outdated, view),
+    isLocked(view.record) && notice('locked', words.lockedNotChecked),
+    arriving > 0 && notice('arriving', words.arriving(arriving)),
     !isWhole && loadedSince(view, covered, again),
     undisclosed > 0 && unchecked(words.notDisclosed(undisclosed)),
     view.record.unconfirmed.length > 0 && unchecked(words.pendingNotChecked(view.record.unconfirmed.length)),
     mayLackEntries(view.record) && unchecked(words.incompleteNotChecked),
-    ...erasures(erased, view),
+    ...erasures(erased, view, outdated),
     ...tells ? missing(numbered, view, disclosure.isPartial) : [],
     unknown(view, numbered, others, disclosure.isPartial, await fingerprints(asker(view))),
   ].filter(Boolean);

@@ -1,6 +1,7 @@
 // The cards against which the browser checks that a record lacks nothing.
 
-import { readRecord } from './record.js';
+import { isLocked } from './card-flags.js';
+import { group, readRecord } from './record.js';
 
 /** @typedef {import('./format/json.js').Json} Json */
 /** @typedef {import('./view.js').Entry} Entry */
@@ -40,3 +41,26 @@ export const rereadingChart = ({ record, server }, ask) => async (path) => {
   await current.load(...current.types.filter((type) => record.isComplete(type)));
   return withAllEntries({ record: current, server }, current.cards[0]);
 };
+
+/**
+ * Reads cards again, and returns those of the displayed entries that the service no longer shows in that version. A proof
+ * is newer than the page, so it need not cover them.
+ *
+ * @param {View} view
+ * @param {{card: string, entry: Entry}[]} suspects
+ * @returns {Promise<{count: number, has: (entry: Entry) => boolean, isLocked: boolean}>} `isLocked` is true if one of these
+ *     cards is locked now
+ */
+export async function findOutdated(view, suspects) {
+  const reread = rereadingChart(view, (path) => view.server.ask(path));
+  const nameOf = (/** @type {Entry} */ entry) => `${entry.version} ${keyOf(entry)}`;
+  const outdated = new Set();
+  let isAnyLocked = false;
+  for (const [card, all] of group(suspects, (/** @type {{card: string}} */ each) => each.card)) {
+    const now = await reread(`/v1/cards/${card}`);
+    const current = new Set(Object.values(now.sections).flatMap((section) => section.entries).map(nameOf));
+    for (const { entry } of all) if (!current.has(nameOf(entry))) outdated.add(nameOf(entry));
+    isAnyLocked ||= isLocked(now);
+  }
+  return { count: outdated.size, has: (entry) => outdated.has(nameOf(entry)), isLocked: isAnyLocked };
+}

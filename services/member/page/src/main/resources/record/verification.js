@@ -6,10 +6,10 @@ import { checkRecord } from './proof.js';
 import { words } from './words.js';
 
 /** @typedef {import('./view.js').View} View */
-/** @typedef {'verified' | 'checking' | 'partial' | 'unchecked' | 'failed'} State */
+/** @typedef {'verified' | 'checking' | 'locked' | 'arriving' | 'partial' | 'unchecked' | 'failed'} State */
 /** @typedef {{badge: HTMLElement, alert: HTMLElement, failures: () => HTMLElement[]}} Verification */
 
-const SYMBOLS = { verified: '✓', checking: '…', partial: '!', unchecked: '?', failed: '✕' };
+const SYMBOLS = { verified: '✓', checking: '…', locked: '⊘', arriving: '…', partial: '!', unchecked: '?', failed: '✕' };
 
 /**
  * Derives the state from the findings that the details show, so that the badge cannot contradict them.
@@ -21,6 +21,8 @@ function stateOf(details) {
   const has = (/** @type {string} */ finding) => details.querySelector(`[data-finding="${finding}"]`) !== null;
   if (has('failed')) return 'failed';
   if (has('checking')) return 'checking';
+  if (has('locked')) return 'locked';
+  if (has('arriving')) return 'arriving';
   if (!has('passed')) return 'unchecked';
   return has('unchecked') ? 'partial' : 'verified';
 }

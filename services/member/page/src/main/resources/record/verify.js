@@ -1,6 +1,7 @@
 // Checks what a service says of a record against what was signed, without believing the service. It needs no page:
 // `ask(path)` gets JSON from the service and fails if there is none.
 import { Agreement } from './agreement.js';
+import { arrivingChanges, withholdsEntries } from './card-flags.js';
 import { charter } from './consortium.js';
 import { bytes, canonical, commitment, laneOf, requireEd25519, sha256OfBase64 } from './hashes.js';
 import { Lane } from './lane.js';
@@ -256,7 +257,8 @@ const occurrences = (values) => values.reduce((counts, value) => counts.set(valu
  * A service may withhold a restricted change even from some users of its audience, such as guardians. The service of a
  * locked card withholds the changes of all other authors. In a partial view, the service may withhold any change.
  * An organization that got the card later masks earlier versions of restricted entries and of Locations, but no others.
- * `replaced` counts, for each change, the keys whose current version is withheld.
+ * A change that the service reports as still arriving is not expected yet.
+ * `replaced` counts, for each change, the keys whose current version is withheld or arriving.
  */
 function expected(shown, standing, opened, agreement, isPartial = false) {
   const { card, sections, organization } = shown;
@@ -266,6 +268,8 @@ function expected(shown, standing, opened, agreement, isPartial = false) {
   const isLocked = isExcluded(organization, changes.map(([, { header }]) => header)) || hasAccessEnded(shown, changes.at(-1)?.[1]);
   const latest = new Map();
   const lastOpened = new Map();
+  const arriving = arrivingChanges(shown);
+  const withhold = (touches) => touches.forEach(([key, base]) => lastOpened.set(key, lastOpened.get(key) ?? base));
   const lastWrites = (counts) => new Map(changes.flatMap(([, { header }], at) => (counts(header) ? header.touches.map(([key]) => [key, at]) : [])));
   const hasRestricted = changes.some(([, { header }]) => header.audience && header.section === 'medical');
   const maskableUntil = lastWrites(({ audience, section }) => audience || (hasRestricted && section === 'identity'));
@@ -274,6 +278,7 @@ function expected(shown, standing, opened, agreement, isPartial = false) {
     const { section, author, audience } = each.header;
     const touches = entryTouches(each.header);
     if (!sections[section].readable || each.header.erasure || isErased(each.header)) return;
+    if (arriving.has(change)) return withhold(touches);
     const names = [...opened.get(change)?.entries.keys() ?? []];
     names.filter((entry) => !EVIDENCE.test(entry)).forEach((entry) => latest.set(entry, { change, section, author, entry }));
     const masked = opened.get(change)?.masked ?? 0;
@@ -282,30 +287,40 @@ function expected(shown, standing, opened, agreement, isPartial = false) {
     if (names.length && masked > 0 && !isRedacted && !isPartial && !isLocked) latest.set(change, { change, section, author });
     if (names.length) touches.forEach(([key]) => lastOpened.delete(key));
     else if (audience || isPartial || (isLocked && author !== organization)) {
-      touches.forEach(([key, base]) => lastOpened.set(key, lastOpened.get(key) ?? base));
+      withhold(touches);
       if (!audience || agreement.amendment?.withheld !== 'hidden') closed++;
     } else if (isOwed(organization, each, opening.filter((later) => later.at >= at))) latest.set(change, { change, section, author });
     else closed++;
   });
-  return { latest, closed, replaced: occurrences([...lastOpened.values()]) };
+  return { standing, latest, closed, replaced: occurrences([...lastOpened.values()]) };
 }
 
 /**
- * What is expected and was not shown: the service hides it, or it came since. A header does not reveal which entries of
- * an earlier change it replaces. A change may therefore lack as many entries as withheld changes have replaced.
+ * Returns the expected entries that a card does not show. A header does not reveal which entries of an earlier change it
+ * replaces. A change may therefore lack as many entries as withheld changes have replaced.
  */
-async function lacking(shown, { latest, replaced }, standing, ask) {
-  const without = (entries) => {
-    const absent = [...latest.values()].filter((each) => entries.get(each.entry)?.version !== each.change);
-    const counts = occurrences(absent.map(({ change }) => change));
-    return absent.filter(({ change, entry }) => !entry || counts.get(change) > (replaced.get(change) ?? 0));
-  };
-  const missing = without(shownIn(shown));
+function absentFrom(shown, { latest, replaced }) {
+  const entries = shownIn(shown);
+  const absent = [...latest.values()].filter((each) => entries.get(each.entry)?.version !== each.change);
+  const counts = occurrences(absent.map(({ change }) => change));
+  return absent.filter(({ change, entry }) => !entry || counts.get(change) > (replaced.get(change) ?? 0));
+}
+
+/**
+ * Tells the entries that the service hides from those that are only newer than `shown`. A card and its proof are read at
+ * different times, between which content can arrive and a lock can begin or end. An entry is therefore hidden only if
+ * a second read of the card lacks it too, although the proofs from before and after that read both demand it.
+ */
+async function lacking(shown, due, ask, agreement, isPartial = false) {
+  const missing = absentFrom(shown, due);
   if (!missing.length) return { hidden: [], newer: [] };
-  const [before, now] = [shownIn(shown), shownIn(await ask(`/v1/cards/${shown.card}`))];
-  const isNewerStill = ({ entry }) => now.has(entry) && now.get(entry).version !== before.get(entry)?.version && !standing.has(now.get(entry).version);
-  const hidden = without(now).filter((each) => missing.includes(each) && !isNewerStill(each));
-  return { hidden, newer: missing.filter((each) => !hidden.includes(each)) };
+  const now = await ask(`/v1/cards/${shown.card}`);
+  const changes = await record(shown.card, ask, agreement, () => {});
+  const later = [...changes].filter(([change, each]) => isAgreed(each) && !due.standing.has(change)).sort(inOrder);
+  const nameOf = ({ change, entry }) => `${change} ${entry}`;
+  const dueNow = expected({ ...shown, flags: now.flags }, new Map([...due.standing, ...later]), changes, agreement, isPartial || withholdsEntries(now));
+  const still = new Set(absentFrom(now, dueNow).map(nameOf));
+  return { hidden: missing.filter((each) => still.has(nameOf(each))), newer: missing.filter((each) => !still.has(nameOf(each))) };
 }
 
 /**
@@ -329,7 +344,7 @@ export async function verifyAll(shown, all, ask, progress = () => {}, isPartial 
   if (!numbered) return { checked, erased };
   const { standing, gaps, head } = numbered;
   const due = expected(shown, standing, changes, agreement, isPartial);
-  return { checked, erased, missing: { ...await lacking(shown, due, standing, ask), closed: due.closed, gaps, wrong: [], faults: [], head } };
+  return { checked, erased, missing: { ...await lacking(shown, due, ask, agreement, isPartial), closed: due.closed, gaps, wrong: [], faults: [], head } };
 }
 
 /**
@@ -355,7 +370,7 @@ export async function complete(shown, ask, progress = () => {}) {
   }
   const due = expected(shown, lane.standing, await record(card, ask, agreement, () => {}), agreement);
   return {
-    ...await lacking(shown, due, lane.standing, ask),
+    ...await lacking(shown, due, ask, agreement),
     closed: due.closed,
     wrong: [...shownIn(shown)].filter(([name, entry]) => !lane.standing.has(entry.version) || !due.latest.has(name)).map(([, entry]) => entry),
     faults: lane.faults,

@@ -107,3 +107,34 @@ async function hiddenWithMasks(count, ids) {
 // One restricted version accounts for one masked entry, but not for two. The first medical change is never opened.
 assert.equal(await hiddenWithMasks(1, ['b']), 1);
 assert.equal(await hiddenWithMasks(2, []), 2);
+
+/** Returns what is hidden and what is newer, if the first read of the card has some flags and the second has others. */
+async function acrossReads(lane, ids, first, second, { opensLater = false } = {}) {
+  const [shown, ask] = serve(lane, 'hospital-b', ids);
+  let proofs = 0;
+  const changing = async (path) => {
+    if (path.endsWith(card)) return { ...shown, flags: second };
+    const response = await ask(path);
+    if (!path.endsWith('/proof')) return response;
+    proofs += 1;
+    return opensLater && proofs === 1 ? { ...response, changes: response.changes.map((each) => ({ ...each, leaves: [] })) } : response;
+  };
+  const before = opensLater ? serve(lane, 'hospital-b', [])[0] : shown;
+  const { hidden, newer } = (await verifyAll({ ...before, flags: first }, [], changing)).missing;
+  return [hidden.length, newer.length];
+}
+
+const [unopened] = (await verifyAll(serve(relabeled, 'hospital-b', ['b'])[0], [], serve(relabeled, 'hospital-b', ['b'])[1])).missing.hidden;
+const flag = (code, { change } = unopened) => [{ code, change }];
+
+// A change that is still arriving is not hidden. The flag excuses no other change, and corrupted content remains a failure.
+for (const code of ['content-unavailable', 'content-waiting']) {
+  assert.deepEqual(await acrossReads(relabeled, ['b'], flag(code), flag(code)), [0, 0]);
+  assert.deepEqual(await acrossReads(relabeled, [], flag(code), flag(code)), [2, 0]);
+}
+assert.deepEqual(await acrossReads(relabeled, ['b'], flag('content-damaged'), flag('content-damaged')), [1, 0]);
+
+// Between the reads, a change can be granted, its content can arrive, and a lock can begin.
+assert.deepEqual(await acrossReads(relabeled, ['b'], [], flag('content-waiting')), [0, 1]);
+assert.deepEqual(await acrossReads(relabeled, ['b'], flag('content-waiting'), flag('content-waiting'), { opensLater: true }), [0, 1]);
+assert.deepEqual(await acrossReads(relabeled, ['b'], [], [{ code: 'emergency-ended' }]), [0, 1]);
