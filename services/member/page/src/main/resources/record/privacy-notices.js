@@ -1,6 +1,7 @@
 // The notices that say why a record is paused or locked, and that entries are withheld from the user.
 
 import { workplaceName } from './attribution.js';
+import { LOCK_FLAGS } from './card-flags.js';
 import { consentsOf, excludedMembers, isOptOut } from './consent-terms.js';
 import { el } from './element.js';
 import { button } from './parts.js';
@@ -9,17 +10,11 @@ import { words } from './words.js';
 /** @typedef {import('./view.js').View} View */
 /** @typedef {import('./record.js').Record} PatientRecord */
 
-/** The causes for which a service shows only its own organization's entries and claims. */
-const LOCK_FLAGS = ['excluded', 'opted-out', 'emergency-ended', 'admission-revoked'];
-
 /** Flags that have their own notice on the record. */
 export const PRIVACY_FLAGS = [...LOCK_FLAGS, 'sharing-paused', 'entries-withheld', 'scope-limited'];
 
 /** @type {(record: PatientRecord, code: string) => boolean} */
 const hasFlag = (record, code) => record.cardsWithFlag(code).length > 0;
-
-/** @type {(record: PatientRecord) => boolean} */
-export const isLocked = (record) => LOCK_FLAGS.some((code) => hasFlag(record, code));
 
 /**
  * Returns the notice for a paused record. With an exclusion, the pause lasts only until the excluded party is removed,

@@ -1,12 +1,13 @@
 // The patient banner: who this is, what nobody may overlook, and whether the record can be trusted.
 
 import { authorName, partyNames } from '../attribution.js';
+import { isLocked } from '../card-flags.js';
 import { entryActions } from '../editing/actions.js';
 import { el } from '../element.js';
 import { emergencyNotices } from '../emergency-history.js';
 import { name, variants } from '../entry.js';
 import { quiet } from '../parts.js';
-import { isLocked, privacyNotices } from '../privacy-notices.js';
+import { privacyNotices } from '../privacy-notices.js';
 import { formatAddress, formatConcepts, formatName } from '../format/datatypes.js';
 import { distinct, join, lookup, many, textOf } from '../format/json.js';
 import { ageAt, formatContacts, formatDeath, formatTelecom, isFormer, patientName } from '../format/patient.js';

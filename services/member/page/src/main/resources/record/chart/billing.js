@@ -4,7 +4,7 @@ import { el } from '../element.js';
 import { name, remarks } from '../entry.js';
 import { typeName } from '../format/type-name.js';
 import { part, table } from '../parts.js';
-import { isLocked } from '../privacy-notices.js';
+import { isLocked } from '../card-flags.js';
 import { isBill } from '../format/claim.js';
 import { formatMoney } from '../format/datatypes.js';
 import { join, many } from '../format/json.js';

@@ -1,8 +1,9 @@
 // The notices that say whether a record is complete, and whether this organization can change it.
 
+import { ARRIVING_FLAGS, isLocked } from '../card-flags.js';
 import { el } from '../element.js';
 import { tabLink } from '../parts.js';
-import { isLocked, PRIVACY_FLAGS } from '../privacy-notices.js';
+import { PRIVACY_FLAGS } from '../privacy-notices.js';
 import { distinct } from '../format/json.js';
 import { group, isErased } from '../record.js';
 import { IDENTITY_FLAGS } from '../warnings.js';
@@ -39,10 +40,11 @@ function incompleteNotices(record) {
   /** @type {Flag[]} */
   const flags = record.flags;
   const codes = flags.filter((each) => !each.transaction && !explained.includes(each.code)).map((each) => each.code);
+  const faults = codes.filter((code) => !INTENDED.includes(code));
   const invalid = flags.filter((each) => each.transaction).length;
   return [
     codes.length > 0 && el('p', { class: 'alarm', role: 'alert' }, `${words.notComplete}: ${describeGaps(codes).join('; ')}.`,
-      codes.some((code) => !INTENDED.includes(code)) && ` ${words.tellOperator}`),
+      faults.length > 0 && ` ${faults.every((code) => ARRIVING_FLAGS.includes(code)) ? words.tellOperatorLater : words.tellOperator}`),
     invalid > 0 && el('p', { class: 'notice' }, words.broken(invalid)),
   ];
 }
