@@ -1,10 +1,8 @@
 // Who else may read the record; people give and end that here: docs/privacy/guide.md.
 
 import { consentCards, consentPatients, consentWriter, endButton, mayManageConsents, memberSelect, openConsentDialog, selectableMembers } from './consent-dialog.js';
-import {
-  consentsOf, excludedMembers, hasEnded, isEmergency, isOptOut, isRestrictedEntryPermit, namedGuardians, namedMembers, organizationPermit, permitsMembers, permittedLevel,
-  siteNames,
-} from './consent-terms.js';
+import { consentsOf, excludedMembers, hasEnded, isEmergency, isOptOut, isRestrictedEntryPermit, namedMembers, organizationPermit } from './consent-terms.js';
+import { consentTitle } from './consent-title.js';
 import { el } from './element.js';
 import { name, source } from './entry.js';
 import { button, list, part, quiet } from './parts.js';
@@ -19,16 +17,7 @@ export function effect(entry, consortium) {
   return has(entry, 'advance-directive') ? words.advanceDirective : words.notEnforced;
 }
 
-function heading(entry, { consortium, record }) {
-  const { resource } = entry;
-  const members = consortium.names(namedMembers(resource));
-  if (entry.effect !== 'enforced' && !hasEnded(entry)) return record.title(entry);
-  if (resource.provision?.type === 'deny' && !resource.provision.actor) return words.optOutHeading;
-  const excluded = [members, ...siteNames(resource)].filter(Boolean).join(', ');
-  if (resource.provision?.type === 'deny' && excluded) return words.exclusionOf(excluded);
-  if (permittedLevel(resource)) return words.restrictedPermitFor([members, ...namedGuardians(resource)].filter(Boolean).join(', '));
-  return permitsMembers(resource) ? words.consentFor(members) : record.title(entry);
-}
+const heading = (entry, { consortium, record }) => ((entry.effect === 'enforced' || hasEnded(entry)) && consentTitle(entry, consortium)) || record.title(entry);
 
 /** The cards that an organization does not have and that this one can open to it, each by its Patient. */
 const closedTo = (organization, { record }) => consentPatients(record, (card) => !card.parties.includes(organization));

@@ -18,22 +18,26 @@ import { withZone } from './record.js';
  */
 
 /**
- * Returns one row for each version that a change wrote, or one for an erasure.
+ * Returns one row for each version that a change wrote, or one for an erasure or a handover.
  *
  * @type {(change: Json, structures: Structures) => Json[]}
  */
 function rowsOf(change, structures) {
   const { card, author, at, approvals } = change;
-  return change.erasure ? [change] : change.entries.map((/** @type {Json} */ { previous, ...version }) => ({
+  // A handover writes an Organization that only names its author.
+  const versions = change.handover && change.entries[0]?.type === 'Organization' && change.entries.length === 1 ? [] : change.entries;
+  const rows = versions.map((/** @type {Json} */ { previous, ...version }) => ({
     ...version,
     card,
     author,
     at,
     approvals,
     isNew: !previous,
+    previousStatus: previous?.resource.status,
     linkChange: classifyLinkChange(version.resource, previous?.resource),
     differences: previous ? differences(previous, version, structures) : [],
   }));
+  return change.erasure || change.handover ? [change, ...rows] : rows;
 }
 
 /**

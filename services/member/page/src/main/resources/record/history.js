@@ -1,10 +1,11 @@
-// Every version of every entry, the newest first, with what it changed; and the erasures.
+// Every version of every entry, the newest first, with what it changed; and the erasures and handovers.
 
 import { authorName } from './attribution.js';
 import { el } from './element.js';
 import { entryName } from './entries.js';
 import { loadStructures } from './format/elements.js';
 import { formatInstant } from './format/time.js';
+import { describeConsent, describeHandover } from './history-events.js';
 import { HistoryLoader } from './history-loader.js';
 import { button, failure, later, list, part, quiet } from './parts.js';
 import { replaceKeepingState } from './redraw.js';
@@ -29,15 +30,23 @@ const difference = ({ field, before, after }) => el('li', {}, `${field}: `, el('
 /** The name of a change that erases. */
 export const erasureOf = ({ erasure, section }) => (erasure.wholeCard ? words.erasureOfCard : words.erasureOf(words.sections[section]));
 
-const what = (each, view) => [
-  ...(each.linkChange
-    ? [el('strong', {}, words.linkChanges[each.linkChange])]
-    : [el('strong', {}, view.record.title(each)), ' ', el('span', {}, each.isNew ? words.added : words.changed)]),
-  each.isNew ? null : el('ul', { class: 'differences' }, each.differences.length ? each.differences.map(difference) : el('li', {}, words.nothingVisible)),
-];
+function heading(row, view) {
+  if (row.linkChange) return el('strong', {}, words.linkChanges[row.linkChange]);
+  const { title, action } = describeConsent(row, view.consortium) ?? { title: view.record.title(row), action: row.isNew ? words.added : words.changed };
+  return [el('strong', {}, title), ' ', el('span', {}, action)];
+}
+
+function what(row, view) {
+  if (row.erasure) return el('strong', {}, erasureOf(row));
+  if (row.handover) {
+    const { title, cause } = describeHandover(row, view.consortium);
+    return [el('strong', {}, title), cause && el('div', {}, cause)];
+  }
+  return [heading(row, view), !row.isNew && el('ul', { class: 'differences' }, row.differences.length ? row.differences.map(difference) : el('li', {}, words.nothingVisible))];
+}
 
 const version = (view) => (each) => [
-  each.erasure ? el('strong', {}, erasureOf(each)) : what(each, view),
+  what(each, view),
   el('small', {}, [authorName(each.author, each.entries?.[0]?.resource, view), each.at && formatInstant(each.at)].filter(Boolean).join(', ')),
   each.approvals?.length > 0 && el('small', {}, words.countersignedBy(view.consortium.names(each.approvals.map(({ organization }) => organization)))),
 ];

@@ -3,6 +3,7 @@
 import { authorName } from './attribution.js';
 import { reasons } from './change.js';
 import { answerRefusal } from './edit.js';
+import { consentTitle } from './consent-title.js';
 import { el } from './element.js';
 import { completeReading, summarize } from './entries.js';
 import { erasureOf } from './history.js';
@@ -36,7 +37,7 @@ export function waitingPart(view) {
   const { unconfirmed, organization } = view.record;
   if (!unconfirmed.length) return null;
   return part(words.waiting, list(unconfirmed, (entry) => [
-    el('strong', {}, view.record.title(entry)), el('div', {}, summarize(view.record.read(entry))),
+    el('strong', {}, consentTitle(entry, view.consortium) ?? view.record.title(entry)), el('div', {}, summarize(view.record.read(entry))),
     el('div', { class: 'state' }, where(entry, view)),
     el('small', {}, words.recordedBy(authorName(entry.author, entry.resource, view), entry.at && formatInstant(entry.at))),
     mayCorrect(view.claims) && entry.author === organization && entry.state !== 'endorsed' && withdraw(entry.version, view),

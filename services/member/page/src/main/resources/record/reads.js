@@ -39,23 +39,30 @@ const isWrite = (entry) => !isRead(entry) && !isLogRequest(entry);
 const marked = (who, { actor }) => (words.actors[actor] ? `${who} (${words.actors[actor]})` : who);
 
 const readersTable = (entries, who) => table([words.reader, words.times, words.last, words.purpose], readers(entries.filter(isRead)),
-  (each) => [marked(who(each), each), String(each.times), formatInstant(each.at), KINDS[each.action]?.(purpose(each.reason)) ?? purpose(each.reason)], words.noReads, 10);
+  (each) => [who(each), String(each.times), formatInstant(each.at), KINDS[each.action]?.(purpose(each.reason)) ?? purpose(each.reason)], words.noReads, 10);
 
 const writersTable = (entries, who) => table([words.reader, words.action, words.when], entries.filter(isWrite).sort((one, other) => other.at - one.at),
-  (each) => [marked(who(each), each), words.actions[each.action] ?? each.action, formatInstant(each.at)], words.noReads, 10);
+  (each) => [who(each), words.actions[each.action] ?? each.action, formatInstant(each.at)], words.noReads, 10);
 
 /** Lists each request for the log with its time, so that the patient can recognize one that she did not cause. */
 function logRequests(entries, who) {
   const requests = entries.filter(isLogRequest).sort((one, other) => other.at - one.at);
   return requests.length === 0 ? [] : [el('details', {}, el('summary', {}, words.logRequests), quiet(words.logRequestsHint),
-    table([words.logRequester, words.when], requests, (each) => [marked(who(each), each), formatInstant(each.at)], words.noReads, 10))];
+    table([words.logRequester, words.when], requests, (each) => [who(each), formatInstant(each.at)], words.noReads, 10))];
 }
 
 const localLog = oncePerView(async (view) => (await Promise.all(view.record.cards.map((card) => view.server.ask(`/v1/cards/${card.card}/reads?writes=true`))))
   .flatMap((each) => each.reads));
 
+/** Names a user of this organization. A patient's user ID means nothing to the reader. */
+export function localUser(entry, { isPatient, claims, consortium }) {
+  const organization = consortium.name(entry.organization);
+  if (isPatient && entry.subject === claims.sub) return marked(`${words.you}, ${organization}`, entry);
+  return entry.actor === 'patient' ? words.thePatientAt(organization) : marked(`${entry.subject}, ${organization}`, entry);
+}
+
 function here(view) {
-  const who = (each) => `${view.isPatient && each.subject === view.claims.sub ? words.you : each.subject}, ${view.consortium.name(each.organization)}`;
+  const who = (each) => localUser(each, view);
   return [
     part(words.reads, later(() => localLog(view), (entries) => [readersTable(entries, who), logRequests(entries, who)].flat())),
     part(words.writes, later(() => localLog(view), (entries) => writersTable(entries, who))),
@@ -65,11 +72,13 @@ function here(view) {
 /** What one organization tells: each answers for itself, so that nobody waits for one that is away. */
 function at(view, organization, cards) {
   const ask = (card) => view.server.ask(`/v1/cards/${card}/reads/${organization}?limit=${MOST}&writes=true`);
-  const silent = (problem) => {
+  const explain = (problem) => {
+    if (problem.code === 'sharing-restricted') return null;
     throw problem.status === 502 ? Object.assign(problem, { message: words.noAnswer(view.consortium.name(organization)), detail: '' }) : problem;
   };
-  const who = (each) => `${view.consortium.name(each.organization)} (${each.roles.map((role) => words.sections[role] ?? role).join(', ')})`;
-  return later(() => Promise.all(cards.map(ask)).catch(silent), (answers) => {
+  const who = (each) => marked(`${view.consortium.name(each.organization)} (${each.roles.map((role) => words.sections[role] ?? role).join(', ')})`, each);
+  return later(() => Promise.all(cards.map(ask)).catch(explain), (answers) => {
+    if (!answers) return el('p', { class: 'notice' }, words.logNotSent(view.consortium.name(view.record.organization)));
     const earlier = answers.reduce((sum, each) => sum + each.earlier, 0);
     const reads = answers.flatMap((each) => each.reads).map((each) => ({ ...each, reason: each.purpose }));
     return [readersTable(reads, who), reads.some(isWrite) ? writersTable(reads, who) : [], logRequests(reads, who), earlier ? quiet(words.earlierReads(earlier)) : ''].flat();

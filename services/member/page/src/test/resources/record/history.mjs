@@ -3,9 +3,12 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { server } from './chart-service.mjs';
+import { consentResource, exclusion, guardianPermit, OPT_OUT, organizationPermit } from './consent-terms.js';
 import { describeVersion, parseStructures } from './format/elements.js';
+import { describeConsent, describeHandover } from './history-events.js';
 import { HistoryLoader } from './history-loader.js';
 import { readResources } from './readings.js';
+import { localUser } from './reads.js';
 
 const structures = parseStructures(readFileSync('format/r4.txt', 'utf8'));
 
@@ -121,4 +124,39 @@ test('the history of an entry asks only for its versions', async () => {
   const pages = pagedServer({ a: [[change(1)]] });
   await new HistoryLoader(pages, ['a'], structures, { type: 'Basic', id: 'b' }).loadOlder();
   assert.match(pages.requests.join(), /^\/v1\/cards\/a\/chart\/history\?zone=[^&]+&entry=Basic%2Fb$/);
+});
+
+const consortium = { name: (id) => id.toUpperCase(), names: (ids) => ids.join(', ').toUpperCase() };
+
+test('the history says what a Consent states, and that it ended', async () => {
+  const consent = (terms, more) => ({ ...consentResource('p', terms), id: 'c', ...more });
+  const told = async (...versions) => (await rowsOf(...versions)).reverse().map((row) => Object.values(describeConsent(row, consortium) ?? {}).join(' '));
+
+  assert.deepEqual(await told(consent(exclusion('clinic')), consent(exclusion('clinic'), { status: 'inactive' })), ['Exclusion of CLINIC recorded', 'Exclusion of CLINIC ended']);
+  assert.deepEqual(await told(consent(OPT_OUT), consent(OPT_OUT, { provision: undefined })), ['Opt-out from sharing recorded', 'Opt-out from sharing changed']);
+  assert.deepEqual(await told(consent(organizationPermit('clinic', {}))), ['Consent for CLINIC recorded']);
+  assert.deepEqual(await told(consent(guardianPermit('maria', 'R'))), ['Restricted entries for maria recorded']);
+  const { provision } = organizationPermit('clinic', {});
+  assert.deepEqual(await told(consent({ provision: { ...provision, purpose: [{ code: 'ETREAT' }] } })), ['Emergency access for CLINIC recorded']);
+  // A refusal of treatment, a draft and a refusal with exceptions are not opt-outs.
+  for (const more of [{ scope: { coding: [{ code: 'adr' }] } }, { status: 'draft' }, { provision: { type: 'deny', provision: [provision] } }]) {
+    assert.deepEqual(await told(consent(OPT_OUT, more)), ['']);
+  }
+});
+
+test('a handover is one row that names the parties, and hides no other entry', async () => {
+  const extension = [{ url: 'https://countersign.health/handover-cause', valueCode: 'restriction' }];
+  const author = { type: 'Organization', id: 'o', resource: { resourceType: 'Organization', extension } };
+  const handover = (entries) => ({ handover: { added: ['lab'], removed: ['clinic'] }, entries });
+  const loader = new HistoryLoader(pagedServer({ a: [[handover([author]), handover([]), handover(change(1).entries)]] }), ['a'], structures);
+  await loader.loadOlder();
+  assert.deepEqual(loader.rows.map((row) => row.type ?? 'handover'), ['handover', 'handover', 'handover', 'Basic']);
+  assert.deepEqual(describeHandover(loader.rows[0], consortium),
+    { title: 'LAB joined the record; CLINIC removed from the record', cause: 'Because a sharing restriction began or ended.' });
+});
+
+test('the access log names the patient by her role, and everyone else by user ID', () => {
+  const users = (view) => ['patient', 'guardian', 'staff'].map((actor) => localUser({ organization: 'ward', subject: `id-${actor}`, actor }, { consortium, ...view }));
+  assert.deepEqual(users({ claims: {} }), ['The patient, through WARD', 'id-guardian, WARD (guardian)', 'id-staff, WARD']);
+  assert.equal(users({ isPatient: true, claims: { sub: 'id-patient' } })[0], 'You, WARD (patient)');
 });

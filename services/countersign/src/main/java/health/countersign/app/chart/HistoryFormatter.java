@@ -59,8 +59,8 @@ public final class HistoryFormatter {
     }
 
     /**
-     * Pairs each change of a card with a time that preserves the ledger's order. A recovered change has the time of its
-     * recovery, and a missing one has none, so no change may sort after its successor.
+     * Pairs each change of a card with a time that preserves the ledger's order. A change may have no time, and
+     * release 0.5.0 dated a recovered one by its recovery, so no change may sort after its successor.
      */
     private static Stream<Map.Entry<Long, JsonNode>> withSortTimes(JsonNode changes) {
         Deque<Map.Entry<Long, JsonNode>> timed = new ArrayDeque<>();
@@ -130,6 +130,9 @@ public final class HistoryFormatter {
             ChartEntry entry = chart.read(text(change, "card"), node);
             JsonNode before = latest.put(entry.key(), entry.resource());
             String link = describeLink(entry, Optional.ofNullable(before));
+            if (change.has("handover") && entry.type().equals("Organization")) {
+                continue; // This entry only names the author.
+            }
             if (!link.isEmpty()) {
                 layout.row(IDENTITY_LABEL, link);
             } else if (before == null) {
@@ -144,6 +147,9 @@ public final class HistoryFormatter {
             }
         }
         added.forEach((kind, titles) -> layout.row("New: " + kind, joinWithCounts(titles)));
+        change.path("handover").propertyStream()
+                .filter(parties -> !parties.getValue().isEmpty())
+                .forEach(parties -> layout.row("Parties " + parties.getKey(), chart.names(parties.getValue())));
         noteIfHidden(change);
         layout.row("Countersigned by", chart.names(change.path("approvals")));
         chart.findings(change.path("refusals")).forEach(refusal -> layout.row("Refused by", refusal));

@@ -93,6 +93,17 @@ ChangeStatus:
         - `erased`: the organizations that held the content have erased it.
       type: string
       enum: [open, closed, waiting, damaged, unavailable, erased]
+    handover:
+      description: The parties that a committed handover added and removed. Other changes lack the field.
+      type: object
+      required: [added, removed]
+      properties:
+        added:
+          type: array
+          items: {$ref: "#/components/schemas/OrganizationId"}
+        removed:
+          type: array
+          items: {$ref: "#/components/schemas/OrganizationId"}
     erasure:
       description: The details of an erasure. The field is present only if the change erases a section or a card.
       type: object

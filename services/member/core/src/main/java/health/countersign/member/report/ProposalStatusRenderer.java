@@ -1,5 +1,6 @@
 package health.countersign.member.report;
 
+import health.countersign.domain.Epoch;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -165,8 +166,20 @@ public record ProposalStatusRenderer(LocalMember self, FindingCatalog catalog) {
         putResponses(body, responses);
         body.putArray("awaiting");
         body.set("receipt", receipt(change.position()));
+        putHandover(body, change.evidence().header());
         body.put("content", proposal.map(stored -> stored.content().wire()).orElse("unavailable"));
         return new Report(body, change.evidence().header(), true);
+    }
+
+    private void putHandover(ObjectNode body, Header header) {
+        header.handover().ifPresent(handover -> {
+            Epoch epoch = self.epoch().at(header.consortium()).orElseGet(self::epoch);
+            List<OrganizationId> before = epoch.members(header.parties());
+            List<OrganizationId> after = handover.parties();
+            ObjectNode node = body.putObject("handover");
+            after.stream().filter(id -> !before.contains(id)).map(OrganizationId::value).forEach(node.putArray("added")::add);
+            before.stream().filter(id -> !after.contains(id)).map(OrganizationId::value).forEach(node.putArray("removed")::add);
+        });
     }
 
     private void putParties(ObjectNode body, Header header) {
