@@ -22,12 +22,14 @@ export const criticalResults = (record, warnings) => record.series().flatMap(({ 
   return [...new Set([...flagged, ...atThreshold])].map((entry) => ({ entry, isAtThreshold: atThreshold.has(entry) }));
 });
 
-/** @type {(result: CriticalResult, view: View) => HTMLElement} */
-function criticalItem({ entry, isAtThreshold }, view) {
+/** @type {(result: CriticalResult) => string} */
+export function describeCritical({ entry, isAtThreshold }) {
   const { value, flags, time } = entry.result ?? {};
-  return el('li', {}, name(entry, view), el('span', { class: 'reaction' },
-    `: ${join(', ', [value, flags, isAtThreshold && labels.atEmergencyThreshold, time])}`));
+  return join(', ', [value, flags, isAtThreshold && labels.atEmergencyThreshold, time]);
 }
+
+/** @type {(result: CriticalResult, view: View) => HTMLElement} */
+const criticalItem = (result, view) => el('li', {}, name(result.entry, view), el('span', { class: 'reaction' }, `: ${describeCritical(result)}`));
 
 /** @type {(results: CriticalResult[], view: View) => HTMLElement} */
 export const criticalBox = (results, view) => el('div', { class: 'alarm warning critical-results' },

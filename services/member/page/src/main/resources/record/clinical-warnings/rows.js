@@ -26,7 +26,7 @@ export const NO_WARNINGS = { byEntry: new Map(), general: [] };
 export const entryKey = ({ card, type, id }) => `${card}/${type}/${id}`;
 
 /** @type {(record: View['record']) => boolean} */
-export const hasVitalSigns = (record) => record.of('Observation').some((/** @type {Entry} */ each) => record.read(each).group === 'vital-signs');
+const hasVitalSigns = (record) => record.of('Observation').some((/** @type {Entry} */ each) => record.read(each).group === 'vital-signs');
 
 /**
  * Each request is an entry in the patient's access log, so the page asks only if an entry could have a warning.
@@ -40,13 +40,13 @@ const hasEntriesToCheck = (record) => record.reads('medical') && (record.of('Ser
 /**
  * Sends a request for the warnings of a view's record. It never rejects.
  *
- * @type {(view: View) => Promise<RecordWarnings>}
+ * @type {(view: View, includesRestricted?: boolean) => Promise<RecordWarnings>}
  */
-export async function requestWarnings({ record, server }) {
+export async function requestWarnings({ record, server }, includesRestricted = true) {
   if (!hasEntriesToCheck(record)) return NO_WARNINGS;
   try {
     /** @type {{entries: (Entry & {warnings: Warning[]})[], warnings: Warning[]}} */
-    const { entries, warnings } = await server.ask(`/v1/cards/${record.cards[0].card}/warnings`, { signal: AbortSignal.timeout(TIMEOUT_MILLIS) });
+    const { entries, warnings } = await server.ask(`/v1/cards/${record.cards[0].card}/warnings${includesRestricted ? '' : '?restricted=false'}`, { signal: AbortSignal.timeout(TIMEOUT_MILLIS) });
     return { byEntry: new Map(entries.map((each) => [entryKey(each), each.warnings])), general: warnings };
   } catch {
     return { ...NO_WARNINGS, hasFailed: true };
