@@ -5,6 +5,7 @@ import { chartOf } from './chart-service.mjs';
 import { fetchReadableSummary } from './download/readable.js';
 
 const RESTRICTED = { meta: { security: [{ system: 'http://terminology.hl7.org/CodeSystem/v3-Confidentiality', code: 'R' }] } };
+const NO_WARNINGS = { entries: [], warnings: [] };
 const subject = { reference: 'Patient/p' };
 
 const entries = (resources) => resources.map(({ author = 'clinic', firstAuthor, restricted, ...resource }, index) => (
@@ -17,7 +18,7 @@ function withoutRestricted(card) {
   return { ...card, sections: { ...card.sections, medical }, flags: card.flags.filter(({ code }) => code !== 'entries-withheld') };
 }
 
-function summary(resources, { flags = [], claims = {}, restricted = true, pending = [], name = 'Orr', warnings } = {}) {
+function summary(resources, { flags = [], claims = {}, restricted = true, pending = [], name = 'Orr', warnings = NO_WARNINGS } = {}) {
   const card = {
     card: 'c',
     organization: 'clinic',
@@ -30,7 +31,10 @@ function summary(resources, { flags = [], claims = {}, restricted = true, pendin
   };
   const consortium = { name: (id) => id.toUpperCase(), names: (ids) => ids.join() };
   const names = { clinic: 'CLINIC', ward: 'WARD' };
-  const ask = async (path) => (path.endsWith('/warnings') ? warnings : chartOf([path.includes('restricted=false') ? withoutRestricted(card) : card], { names }));
+  const ask = async (path) => {
+    if (path.includes('/warnings')) return path.endsWith('restricted=false') ? NO_WARNINGS : warnings;
+    return chartOf([path.includes('restricted=false') ? withoutRestricted(card) : card], { names });
+  };
   return fetchReadableSummary({ claims, consortium, server: { ask }, record: { cards: [card] } }, restricted);
 }
 
@@ -149,7 +153,7 @@ test('a vital sign has the warning that the chart shows, or a notice that the ch
   const text = sectionOf(await summary([pulse], { warnings }), 'Recent');
   assert.match(text, /138.*Critical: Vital sign at an emergency threshold/);
   assert.doesNotMatch(text, /not assessed|could not be checked/);
-  assert.match(sectionOf(await summary([pulse]), 'Recent'), /could not be checked/);
+  assert.match(sectionOf(await summary([pulse], { warnings: null }), 'Recent'), /could not be checked/);
 });
 
 test('a pregnancy appears once, and a statement lacks no reference range', async () => {
@@ -160,4 +164,19 @@ test('a pregnancy appears once, and a statement lacks no reference range', async
   assert.match(sectionOf(html, 'Alerts'), /Pregnant/);
   assert.match(sectionOf(html, 'Recent'), /Never smoked/);
   assert.doesNotMatch(sectionOf(html, 'Recent'), /Pregnan|not recorded|not listed/);
+});
+
+test('the alerts have the critical results and the clinical warnings, which a medication repeats', async () => {
+  const interpretation = [{ coding: [{ system: 'http://terminology.hl7.org/CodeSystem/v3-ObservationInterpretation', code: 'HH' }] }];
+  const resources = [order('Ampicillin', 500), allergy('Penicillin'), { ...result('Potassium', '2025-01-01', 7.2), interpretation }];
+  const evidence = [{ card: 'c', type: 'AllergyIntolerance', id: 'e1', title: 'Penicillin', details: 'Anaphylaxis', source: 'WARD' }];
+  const warnings = { entries: [{ card: 'c', type: 'MedicationRequest', id: 'e0', warnings: [{ kind: 'allergy', level: 'critical', evidence }] }], warnings: [] };
+
+  const html = await summary(resources, { warnings });
+  assert.match(sectionOf(html, 'Alerts'), /Critical results Potassium 7\.2.*Ampicillin Critical: Recorded allergy Penicillin · Anaphylaxis Recorded by WARD Ask the care team/);
+  assert.doesNotMatch(sectionOf(html, 'Alerts'), /No current entry/);
+  assert.match(sectionOf(html, 'Current medications'), /Ampicillin.*Critical: Recorded allergy/);
+  // Without restricted entries, the service must not use them for warnings either.
+  assert.doesNotMatch(await summary(resources, { warnings, restricted: false }), /Recorded allergy/);
+  assert.match(sectionOf(await summary([order('Ampicillin', 500)], { warnings: null }), 'Alerts'), /warnings may be missing/);
 });

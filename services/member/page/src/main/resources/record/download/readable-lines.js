@@ -36,7 +36,7 @@ export const plain = (text) => text.replace(SEMANTIC_TAG, '').replace(LOINC_PROP
 const qualifiers = (entry, { record }) => distinct([...record.read(entry).labels, levelOf(entry) && words.confidential, entry.awaiting && words.pending]);
 
 /** @type {(entry: Entry, view: View) => unknown} */
-const labelsOf = (entry, view) => qualifiers(entry, view).map((text) => [' ', tag('span.label', `(${plain(text)})`)]);
+export const labelsOf = (entry, view) => qualifiers(entry, view).map((text) => [' ', tag('span.label', `(${plain(text)})`)]);
 
 /** @type {(entry: Entry, view: View) => unknown} */
 const notesOf = (entry, { record }) => record.read(entry).notes.map((text) => tag('div.note', words.comment(text)));

@@ -5,7 +5,7 @@ import { ALERT_TYPES, alertEntries, alertGroups, currentAllergies, DEVICE_TYPES,
 import { GAP_FLAG } from '../chart/import-gaps.js';
 import { describeGaps } from '../chart/notices.js';
 import { upcoming } from '../chart/visits.js';
-import { entryKey, hasVitalSigns, NO_WARNINGS, requestWarnings } from '../clinical-warnings/rows.js';
+import { entryKey, requestWarnings } from '../clinical-warnings/rows.js';
 import { mayRead } from '../permissions.js';
 import { distinct, join, lookup } from '../format/json.js';
 import { formatDeath, isDeceased, patientName } from '../format/patient.js';
@@ -15,6 +15,7 @@ import { createView } from '../view.js';
 import { mayLackEntries } from '../warnings.js';
 import { language, words as shared } from '../words.js';
 import { htmlFile, tag } from './markup.js';
+import { clinicalAlerts, typesToLoad, warningNotes } from './readable-alerts.js';
 import { groupedList, item, plain, recentSeries, resultTables } from './readable-lines.js';
 import { words } from './readable-words.js';
 
@@ -52,11 +53,13 @@ function absences(view, name, others) {
   return statements.length > 0 && [others.length > 0 && tag('h3', words.otherStatements), list(statements, view), isDoubtful && notice(words.statementMayBeOutdated)];
 }
 
-/** @param {View} view */
-function medications(view) {
+/** @type {(view: View, warnings: RecordWarnings) => unknown[]} */
+function medications(view, warnings) {
   const [current, uncertain] = ['current', 'uncertain'].map((group) => linesIn(view, 'medications', group));
   const missing = (/** @type {Entry} */ entry) => has(entry, 'without-instructions') && !entry.line?.variants.length && tag('div', words.noInstructions);
-  return [list(current, view, missing), uncertain.length > 0 && [tag('h3', words.uncertainMedications), list(uncertain, view)], absences(view, 'medications', [...current, ...uncertain])];
+  const warned = (/** @type {Entry} */ entry) => warningNotes(entry, warnings);
+  return [list(current, view, (entry) => [missing(entry), warned(entry)]), uncertain.length > 0 && [tag('h3', words.uncertainMedications), list(uncertain, view, warned)],
+    absences(view, 'medications', [...current, ...uncertain])];
 }
 
 /**
@@ -87,7 +90,7 @@ function devices(view) {
 
 /** @type {Section[]} */
 const SECTIONS = [
-  { name: 'alerts', types: ALERT_TYPES, content: (view) => [groupedList(alertGroups(view).flat(), view)] },
+  { name: 'alerts', types: ALERT_TYPES, content: (view, warnings) => [groupedList(alertGroups(view).flat(), view), ...clinicalAlerts(view, warnings)] },
   { name: 'allergies', types: ['AllergyIntolerance'], content: (view) => [list(currentAllergies(view), view), absences(view, 'allergies', currentAllergies(view))] },
   { name: 'medications', types: ['MedicationRequest', 'MedicationStatement'], content: medications },
   { name: 'problems', types: ['Condition'], content: (view) => [list(linesIn(view, 'problems', 'current'), view), absences(view, 'problems', linesIn(view, 'problems', 'current'))] },
@@ -169,5 +172,7 @@ export async function fetchReadableSummary(view, restricted) {
   const record = await readRecord(view.server, view.record.cards[0].card, restricted ? {} : { restricted: false });
   await record.load('immunizations');
   const current = createView({ ...view, record });
-  return readableSummary(current, restricted, hasVitalSigns(record) ? await requestWarnings(current) : NO_WARNINGS);
+  const warnings = await requestWarnings(current, restricted);
+  await record.load(...typesToLoad(record, warnings));
+  return readableSummary(current, restricted, warnings);
 }
