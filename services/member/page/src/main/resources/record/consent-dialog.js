@@ -1,9 +1,12 @@
 // The dialogs that create and end Consents. They write through `/fhir`, because a patient's token cannot write to `/v1`.
 
-import { consentResource, hasEnded, isPatientsOwnDenial } from './consent-terms.js';
+import { consentResource, consentsOf, hasEnded, isPatientsOwnDenial } from './consent-terms.js';
+import { words as editingWords } from './editing/words.js';
 import { el } from './element.js';
 import { button, dialog } from './parts.js';
 import { mayWriteConsents } from './permissions.js';
+import { rereadRecord } from './record.js';
+import { Problem } from './server.js';
 import { words } from './words.js';
 
 /** @typedef {import('./view.js').View} View */
@@ -42,6 +45,16 @@ export const consentPatients = (record, accepts = () => true) => consentCards(re
   .flatMap((card) => record.of('Patient').filter((/** @type {Entry} */ patient) => patient.card === card.card).slice(0, 1));
 
 /**
+ * Fails if a Consent has been written since the user's view was read. The form has described its effect without that Consent.
+ *
+ * @param {View} view
+ */
+async function requireSameConsents({ server, record }) {
+  const seen = new Set([...record.of('Consent'), ...record.unconfirmed].map((/** @type {Entry} */ entry) => entry.version));
+  if (consentsOf(await rereadRecord(server, record)).some(({ version }) => !seen.has(version))) throw new Problem(412);
+}
+
+/**
  * Returns a function that creates a Consent. Sending the same terms again after a failure does not create a second one.
  *
  * @param {View} view
@@ -51,9 +64,24 @@ export function consentWriter(view) {
   const sent = new Map();
   return async (patient, terms) => {
     const key = JSON.stringify([patient.card, terms]);
-    if (!sent.has(key)) sent.set(key, { ...consentResource(await fhirId(patient), terms), id: crypto.randomUUID() });
+    if (!sent.has(key)) {
+      await requireSameConsents(view);
+      sent.set(key, { ...consentResource(await fhirId(patient), terms), id: crypto.randomUUID() });
+    }
     await view.server.ask('/fhir/Consent', /** @type {object} */ ({ method: 'POST', body: sent.get(key), headers: { prefer: 'wait=20' } }));
   };
+}
+
+/**
+ * Explains a failed request. Without a response from the service, the change may have been saved.
+ *
+ * @param {any} problem
+ */
+function failureAlert(problem) {
+  const isUncertain = [0, 500, 502, 504].includes(problem.status);
+  const detail = problem.detail ? el('p', { lang: 'en' }, problem.detail) : el('p', {}, problem.message);
+  return el('div', { class: 'alarm', role: 'alert' }, el('p', {}, isUncertain ? editingWords.unknownOutcome : words.consentFailed),
+    problem.status === 412 ? el('p', {}, words.consentsChanged) : detail);
 }
 
 /**
@@ -77,10 +105,12 @@ export function openConsentDialog(view, { title, content, confirm, send }) {
       await send();
       report(words.saved);
     } catch (/** @type {any} */ problem) {
-      submit.disabled = problem.status === 504;
-      const cause = problem.detail ? el('p', { lang: 'en' }, problem.detail) : el('p', {}, problem.message);
-      if (submit.disabled) report(words.consentWaits);
-      else outcome.replaceChildren(el('div', { class: 'alarm', role: 'alert' }, el('p', {}, words.consentFailed), cause));
+      // A proxy's timeout has no details, and does not show that the service has the change.
+      const isPending = problem.status === 504 && problem.detail !== '';
+      submit.disabled = isPending || problem.status === 412;
+      if (isPending) report(words.consentWaits);
+      else outcome.replaceChildren(failureAlert(problem));
+      if (!isPending && !box.open) document.body.appendChild(box).showModal();
     }
     outcome.scrollIntoView({ block: 'nearest' });
   };
