@@ -68,7 +68,8 @@ export function consentWriter(view) {
       await requireSameConsents(view);
       sent.set(key, { ...consentResource(await fhirId(patient), terms), id: crypto.randomUUID() });
     }
-    await view.server.ask('/fhir/Consent', /** @type {object} */ ({ method: 'POST', body: sent.get(key), headers: { prefer: 'wait=20' } }));
+    // A repeated POST would create another Consent if only its response was lost.
+    await view.server.ask(`/fhir/Consent/${sent.get(key).id}`, /** @type {object} */ ({ method: 'PUT', body: sent.get(key), headers: { prefer: 'wait=20' } }));
   };
 }
 
