@@ -73,15 +73,14 @@ export function consentWriter(view) {
   };
 }
 
-/**
- * Explains a failed request. Without a response from the service, the change may have been saved.
- *
- * @param {any} problem
- */
-function failureAlert(problem) {
-  const isUncertain = [0, 500, 502, 504].includes(problem.status);
+/** Without a response from the service, the change may have been saved. @type {(problem: any) => boolean} */
+const isUncertain = (problem) => [0, 500, 502, 504].includes(problem.status);
+
+/** @type {(problem: any, wasUncertain: boolean) => HTMLElement} */
+function failureAlert(problem, wasUncertain) {
+  const refusal = wasUncertain ? words.consentRetryFailed : words.consentFailed;
   const detail = problem.detail ? el('p', { lang: 'en' }, problem.detail) : el('p', {}, problem.message);
-  return el('div', { class: 'alarm', role: 'alert' }, el('p', {}, isUncertain ? editingWords.unknownOutcome : words.consentFailed),
+  return el('div', { class: 'alarm', role: 'alert' }, el('p', {}, isUncertain(problem) ? editingWords.unknownOutcome : refusal),
     problem.status === 412 ? el('p', {}, words.consentsChanged) : detail);
 }
 
@@ -96,7 +95,7 @@ export function openConsentDialog(view, { title, content, confirm, send }) {
   const outcome = el('div', {});
   const submit = el('button', { type: 'submit' }, confirm);
   const report = (/** @type {string} */ text) => outcome.replaceChildren(el('p', { role: 'status' }, text));
-  let isSent = false;
+  let [isSent, wasUncertain] = [false, false];
   const onsubmit = async (/** @type {Event} */ event) => {
     event.preventDefault();
     submit.disabled = true;
@@ -110,7 +109,8 @@ export function openConsentDialog(view, { title, content, confirm, send }) {
       const isPending = problem.status === 504 && problem.detail !== '';
       submit.disabled = isPending || problem.status === 412;
       if (isPending) report(words.consentWaits);
-      else outcome.replaceChildren(failureAlert(problem));
+      else outcome.replaceChildren(failureAlert(problem, wasUncertain));
+      wasUncertain ||= isUncertain(problem);
       if (!isPending && !box.open) document.body.appendChild(box).showModal();
     }
     outcome.scrollIntoView({ block: 'nearest' });

@@ -135,7 +135,7 @@ test('the history says what a Consent states, and that it ended', async () => {
   assert.deepEqual(await told(consent(exclusion('clinic')), consent(exclusion('clinic'), { status: 'inactive' })), ['Exclusion of CLINIC recorded', 'Exclusion of CLINIC ended']);
   assert.deepEqual(await told(consent(OPT_OUT), consent(OPT_OUT, { provision: undefined })), ['Opt-out from sharing recorded', 'Opt-out from sharing changed']);
   assert.deepEqual(await told(consent(organizationPermit('clinic', {}))), ['Consent for CLINIC recorded']);
-  assert.deepEqual(await told(consent(guardianPermit('maria', 'R'))), ['Restricted entries for maria recorded']);
+  assert.deepEqual(await told(consent(guardianPermit('maria', 'R'))), ['Access to restricted entries for maria recorded']);
   const { provision } = organizationPermit('clinic', {});
   assert.deepEqual(await told(consent({ provision: { ...provision, purpose: [{ code: 'ETREAT' }] } })), ['Emergency access for CLINIC recorded']);
   // A refusal of treatment, a draft and a refusal with exceptions are not opt-outs.
