@@ -1,10 +1,10 @@
 package health.countersign.domain;
 
-import java.util.Optional;
 import health.countersign.domain.ReviewResponse.Approval;
 import health.countersign.domain.ReviewResponse.Refusal;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 
 /**

@@ -53,7 +53,9 @@ public record RawAndDecodedRecord(
 
     static RawAndDecodedRecord of(ConsumerRecord<String, Decoded> record) {
         TopicLane lane = new TopicLane(Topic.of(record.topic()).orElseThrow(), record.partition());
-        Decoded content = record.value() == null ? EventCodec.Deserializer.EMPTY : record.value().withChangeTimes(record.headers());
+        Decoded content = record.value() == null
+                ? EventCodec.Deserializer.EMPTY
+                : record.value().withChangeTimes(record.headers());
         Instant appended = Instant.ofEpochMilli(record.timestamp());
         return new RawAndDecodedRecord(
                 lane.at(record.offset()), record.leaderEpoch(), appended, record.key(), content.checkLane(lane));

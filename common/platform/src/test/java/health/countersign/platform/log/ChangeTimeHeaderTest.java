@@ -1,10 +1,10 @@
 package health.countersign.platform.log;
 
-import health.countersign.domain.Bytes;
-import health.countersign.domain.ChangeId;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import health.countersign.domain.Bytes;
+import health.countersign.domain.ChangeId;
 import health.countersign.domain.Event;
 import health.countersign.domain.Event.ContentGiven;
 import java.time.Instant;

@@ -147,7 +147,8 @@ public final class HistoryFormatter {
             }
         }
         added.forEach((kind, titles) -> layout.row("New: " + kind, joinWithCounts(titles)));
-        change.path("handover").propertyStream()
+        change.path("handover")
+                .propertyStream()
                 .filter(parties -> !parties.getValue().isEmpty())
                 .forEach(parties -> layout.row("Parties " + parties.getKey(), chart.names(parties.getValue())));
         noteIfHidden(change);

@@ -1,9 +1,5 @@
 package health.countersign.restapi;
 
-import health.countersign.member.card.CardRestrictions;
-import health.countersign.member.card.PeerDisclosurePolicy;
-import health.countersign.platform.http.ProblemException;
-import java.time.InstantSource;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -17,18 +13,22 @@ import health.countersign.member.audit.AccessAuditor;
 import health.countersign.member.audit.CardHolderFinder;
 import health.countersign.member.audit.RedactedAccessLogPage;
 import health.countersign.member.audit.RemoteAuditLogClient;
+import health.countersign.member.card.CardRestrictions;
+import health.countersign.member.card.PeerDisclosurePolicy;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.member.runtime.StoreExecutor;
 import health.countersign.platform.auth.Caller;
 import health.countersign.platform.http.ApiResponse;
 import health.countersign.platform.http.BearerAuthHandler;
 import health.countersign.platform.http.Problem;
+import health.countersign.platform.http.ProblemException;
 import health.countersign.platform.http.Problems;
 import health.countersign.platform.http.PurposeOfUseParser;
 import health.countersign.store.engine.SqlSession;
 import io.vertx.core.Future;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
+import java.time.InstantSource;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,7 +38,12 @@ import org.slf4j.LoggerFactory;
  * log, so a request names the organization to query. The patient calls their own organization's service, which forwards
  * the request to the named organization.
  */
-record PatientAccessLogApi(LocalMember self, StoreExecutor store, RemoteAuditLogClient remote, AccessAuditor auditor, InstantSource clock) {
+record PatientAccessLogApi(
+        LocalMember self,
+        StoreExecutor store,
+        RemoteAuditLogClient remote,
+        AccessAuditor auditor,
+        InstantSource clock) {
     private static final Logger LOG = LoggerFactory.getLogger(PatientAccessLogApi.class);
 
     void mount(Router router) {

@@ -94,13 +94,16 @@ class ReadsElsewhereIT extends MemberApiTestBase {
     void formerPartyGetsTheLogsButAnExcludedOneDoesNot() throws Exception {
         JsonObject handover = JsonObject.of(
                 "parties", List.of("billing-office", "clinic", "hospital-a", "insurer"), "history", false);
-        committed("hospital-a", post("hospital-a", "/v1/cards/" + card + "/parties", handover).bodyAsJsonObject());
+        committed(
+                "hospital-a",
+                post("hospital-a", "/v1/cards/" + card + "/parties", handover).bodyAsJsonObject());
         expect(200, getAuditLog(card, "hospital-a"));
 
         commit("hospital-a", card, exclusion(patient, "hospital-b"));
 
         until(() -> getAuditLog(card, "hospital-a").statusCode() == 403);
-        assertThat(getAuditLog(card, "hospital-a").bodyAsJsonObject().getString("code")).isEqualTo("sharing-restricted");
+        assertThat(getAuditLog(card, "hospital-a").bodyAsJsonObject().getString("code"))
+                .isEqualTo("sharing-restricted");
         expect(403, await(consortium.get("hospital-a", "hospital-b", "/v1/cards/" + card + "/reads/hospital-a")));
         expect(200, getAuditLog(card, "hospital-b"));
     }

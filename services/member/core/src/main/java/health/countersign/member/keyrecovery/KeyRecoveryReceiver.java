@@ -1,6 +1,5 @@
 package health.countersign.member.keyrecovery;
 
-import java.time.Duration;
 import health.countersign.consortium.keys.PrivateWrappingKey;
 import health.countersign.consortium.keys.SectionKeySet;
 import health.countersign.domain.Bytes;
@@ -30,6 +29,7 @@ import health.countersign.store.ledger.SectionKeyTable;
 import health.countersign.store.proposal.ProposalState;
 import health.countersign.store.proposal.ProposalTable;
 import health.countersign.store.proposal.StoredProposal;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -171,7 +171,10 @@ record KeyRecoveryReceiver(LocalMember self, SqlSession session, Instant now) {
         if (proposals.state(proposal.id()).isPresent()) {
             proposals.reopen(proposal.id(), received.ciphertext());
         } else {
-            proposals.addRecovered(proposal, received.ciphertext(), received.appended().filter(time -> isPossible(time, proposal.header())));
+            proposals.addRecovered(
+                    proposal,
+                    received.ciphertext(),
+                    received.appended().filter(time -> isPossible(time, proposal.header())));
         }
         new CommittedContentApplier(self, session, now).materialize(proposal);
         Header header = proposal.header();
@@ -181,7 +184,8 @@ record KeyRecoveryReceiver(LocalMember self, SqlSession session, Instant now) {
     /** Nobody signs the time of a change, so the sender is trusted only within the limits of the signed deadline. */
     private static boolean isPossible(Instant appended, Header change) {
         Instant earliest = change.deadline().minus(Header.MAX_DEADLINE).minus(MAX_CLOCK_SKEW);
-        return !appended.isBefore(earliest) && !appended.isAfter(change.deadline().plus(MAX_CLOCK_SKEW));
+        return !appended.isBefore(earliest)
+                && !appended.isAfter(change.deadline().plus(MAX_CLOCK_SKEW));
     }
 
     private void importData(

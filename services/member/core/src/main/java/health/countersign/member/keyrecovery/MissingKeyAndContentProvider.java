@@ -244,8 +244,7 @@ record MissingKeyAndContentProvider(LocalMember self, SqlSession session, Instan
             }
             EscrowTable.Copy copy = new EscrowTable(session).find(change).orElseThrow();
             records.put(
-                    change,
-                    List.of(new RestrictedKeyGiven(change, copy.key()), withTime(change, copy.ciphertext())));
+                    change, List.of(new RestrictedKeyGiven(change, copy.key()), withTime(change, copy.ciphertext())));
             bytes += copy.ciphertext().length();
         }
         return records;

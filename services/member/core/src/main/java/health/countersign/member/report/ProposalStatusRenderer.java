@@ -1,11 +1,11 @@
 package health.countersign.member.report;
 
-import health.countersign.domain.Epoch;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.domain.ChangeId;
 import health.countersign.domain.EndorsementStatus;
+import health.countersign.domain.Epoch;
 import health.countersign.domain.Event.ProposalRejected;
 import health.countersign.domain.Header;
 import health.countersign.domain.LedgerTransactionPosition;
@@ -177,8 +177,14 @@ public record ProposalStatusRenderer(LocalMember self, FindingCatalog catalog) {
             List<OrganizationId> before = epoch.members(header.parties());
             List<OrganizationId> after = handover.parties();
             ObjectNode node = body.putObject("handover");
-            after.stream().filter(id -> !before.contains(id)).map(OrganizationId::value).forEach(node.putArray("added")::add);
-            before.stream().filter(id -> !after.contains(id)).map(OrganizationId::value).forEach(node.putArray("removed")::add);
+            after.stream()
+                    .filter(id -> !before.contains(id))
+                    .map(OrganizationId::value)
+                    .forEach(node.putArray("added")::add);
+            before.stream()
+                    .filter(id -> !after.contains(id))
+                    .map(OrganizationId::value)
+                    .forEach(node.putArray("removed")::add);
         });
     }
 

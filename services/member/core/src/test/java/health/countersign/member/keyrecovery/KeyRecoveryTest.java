@@ -1,8 +1,5 @@
 package health.countersign.member.keyrecovery;
 
-import health.countersign.domain.ChangeId;
-import health.countersign.member.reviewer.ProposalDelivery;
-import health.countersign.store.proposal.ProposalTable;
 import static health.countersign.member.InMemoryConsortium.change;
 import static health.countersign.member.InMemoryConsortium.observation;
 import static health.countersign.member.InMemoryConsortium.opening;
@@ -12,6 +9,7 @@ import health.countersign.consortium.keys.KeyWrapper;
 import health.countersign.consortium.keys.SectionKeySet;
 import health.countersign.domain.Bytes;
 import health.countersign.domain.CardId;
+import health.countersign.domain.ChangeId;
 import health.countersign.domain.Event;
 import health.countersign.domain.Event.ContentGiven;
 import health.countersign.domain.Event.KeysGiven;
@@ -28,10 +26,12 @@ import health.countersign.member.InMemoryConsortium.MemberNode;
 import health.countersign.member.InMemoryConsortiumTestBase;
 import health.countersign.member.keyrecovery.KeyRecoveryReceiver.ImportResult;
 import health.countersign.member.keyrecovery.MissingKeyAndContentProvider.RecoveryPayload;
+import health.countersign.member.reviewer.ProposalDelivery;
 import health.countersign.platform.log.DecodedKafkaRecord;
 import health.countersign.platform.log.Position;
 import health.countersign.platform.log.Topic;
 import health.countersign.store.ledger.MissingContentTable;
+import health.countersign.store.proposal.ProposalTable;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -128,8 +128,9 @@ class KeyRecoveryTest extends InMemoryConsortiumTestBase {
         deliverToOthersAndCommit(opening); // The hospital reads this as a retransmission.
         KeyRequest request = dueRequests().get(0);
 
-        RecoveryPayload response = hospital.read(session ->
-                        new MissingKeyAndContentProvider(hospital.self(), session, InMemoryConsortium.NOW).respond(request))
+        RecoveryPayload response = hospital.read(
+                        session -> new MissingKeyAndContentProvider(hospital.self(), session, InMemoryConsortium.NOW)
+                                .respond(request))
                 .orElseThrow();
         receive(requester, response.keys().get(0));
 
@@ -155,7 +156,10 @@ class KeyRecoveryTest extends InMemoryConsortiumTestBase {
     }
 
     private static Optional<Instant> timeOf(ProposalSubmitted change, MemberNode node) {
-        return node.read(session -> new ProposalTable(session).summary(change.proposal().id())).orElseThrow().appended();
+        return node.read(session ->
+                        new ProposalTable(session).summary(change.proposal().id()))
+                .orElseThrow()
+                .appended();
     }
 
     @Test

@@ -1,6 +1,5 @@
 package health.countersign.fhirapi.search;
 
-import health.countersign.store.proposal.ProposalTable;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -17,6 +16,7 @@ import health.countersign.store.entry.CurrentResourceVersion;
 import health.countersign.store.entry.ResourceRepository;
 import health.countersign.store.ledger.CommittedChange;
 import health.countersign.store.ledger.CommittedChangeTable;
+import health.countersign.store.proposal.ProposalTable;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -89,7 +89,12 @@ record ProvenanceRenderer(SqlSession session, ResourceAccessPolicy access, Organ
         targets.forEach(target ->
                 versions.addObject().put("reference", target.type() + "/" + target.name() + "/_history/" + id.hex()));
         // Incremental readers need the arrival in lastUpdated. The change itself has the same time everywhere.
-        provenance.put("recorded", new ProposalTable(session).firstAppendTime(id).map(Instant::toString).orElse(time));
+        provenance.put(
+                "recorded",
+                new ProposalTable(session)
+                        .firstAppendTime(id)
+                        .map(Instant::toString)
+                        .orElse(time));
         ArrayNode agents = provenance.putArray("agent");
         addAgent(agents, "author", evidence.header().author().value());
         for (Approval approval : evidence.approvals()) {

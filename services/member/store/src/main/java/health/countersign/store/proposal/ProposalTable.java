@@ -370,7 +370,9 @@ public record ProposalTable(SqlSession session) {
      * different numbers of retransmissions by then, but all of them have the same first one.
      */
     public void committed(ChangeId change) {
-        session.queueUpdate("UPDATE proposals SET state = 'committed', appended = " + FIRST_APPEND + " WHERE change_id = ?", change.hex());
+        session.queueUpdate(
+                "UPDATE proposals SET state = 'committed', appended = " + FIRST_APPEND + " WHERE change_id = ?",
+                change.hex());
     }
 
     public void setContentState(ChangeId change, ContentState content) {
