@@ -150,7 +150,8 @@ record PatientAccessLogApi(
                     403,
                     PeerDisclosurePolicy.RESTRICTED,
                     "Sharing is restricted",
-                    "The patient has excluded %s, so other organizations do not send it their audit logs. Request the log at an organization that is not excluded."
+                    ("The patient has excluded %s, so other organizations do not send it their audit logs."
+                                    + " Request the log at an organization that is not excluded.")
                             .formatted(caller.organization()));
         }
     }
