@@ -14,12 +14,12 @@ import health.countersign.member.InMemoryConsortium;
 import health.countersign.member.access.ResourceAccessPolicy;
 import health.countersign.member.emergency.EmergencyAccessGrant;
 import health.countersign.member.identity.LocalMember;
+import health.countersign.member.reviewer.ProposalDelivery;
 import health.countersign.member.submit.Submission;
 import health.countersign.platform.auth.Caller;
 import health.countersign.platform.auth.SmartScopeOperation;
 import health.countersign.store.content.Content;
 import health.countersign.store.entry.ResourceRepository;
-import health.countersign.store.proposal.ProposalTable;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -242,11 +242,11 @@ class SharedAccountTest extends BillingTestBase {
     /** Commits an entry that Kafka has received one day after the previous one, starting on January 1. */
     private void send(String author, Content.Entry entry) {
         ProposalSubmitted change = member(author).signUnresolved(update(author, entry));
-        consortium.deliver(change);
         Instant time = Instant.parse("2026-01-01T12:00:00Z").plus(Duration.ofDays(day++));
         Stream.of(A, B, CLINIC, OFFICE, INSURER, SECOND)
-                .forEach(each ->
-                        member(each).run(session -> new ProposalTable(session).markLogged(change.proposal(), time)));
+                .map(each -> member(each))
+                .forEach(node -> node.run(session -> ProposalDelivery.deliver(node.reviewer(), session, change, time)));
+        consortium.deliver(change);
         consortium.commit(change);
         written.put(entry.id(), entry);
     }
