@@ -2,18 +2,22 @@
 
 import { isAuthorizationEntry } from './authorization/pas.js';
 import { withLevelOf } from './consent-terms.js';
+import { ChangeReview, ignoreSecondClick } from './dialog/change-review.js';
+import { noteOwnChange } from './dialog/seen-record.js';
+import { confirmDiscard } from './dialog/unsaved-input.js';
 import { SignatureList } from './editing/signatures.js';
 import { words as editingWords } from './editing/words.js';
 import { el } from './element.js';
 import { button, dialog, quiet } from './parts.js';
 import { group } from './record.js';
-import { parseExactly, Problem } from './server.js';
+import { parseExactly, Problem, sleep } from './server.js';
 import { words } from './words.js';
 
 /**
- * A function that submits one change and returns its id. Calling it again does not create a second change.
+ * A function that submits one change and returns its id. Calling it again does not create a second change. `writes`
+ * decides which changes by others the user must see first.
  *
- * @typedef {() => Promise<string>} Submission
+ * @typedef {(() => Promise<string>) & {writes?: import('./editing/writes.js').Write[]}} Submission
  */
 
 /**
@@ -22,6 +26,10 @@ import { words } from './words.js';
  * @type {Map<string, {message: string}[]>}
  */
 const warningsByChange = new Map();
+
+/** The report of a decided change is requested this often, so that one lost response does not hide a refusal. */
+const REPORT_ATTEMPTS = 5;
+const REPORT_PAUSE_MILLIS = 2000;
 
 /**
  * Returns the submission of new entries or new versions. A new version replaces the version that the user has seen.
@@ -39,11 +47,13 @@ export function submission({ server, record }, card, resources, reason, { areNew
   const bases = Object.fromEntries(areNew ? resources.map(({ resourceType, id }) => [`${resourceType}/${id}`, null])
     : known.map((each) => [`${each.type}/${each.id}`, each.version]));
   const request = { method: 'POST', body: { reason, bases, entries: resources.map((resource) => ({ resource })) }, headers: { 'idempotency-key': crypto.randomUUID() } };
-  return async () => {
+  const send = async () => {
     const { change, warnings = [] } = await server.ask(`/v1/cards/${card}/changes`, request);
     if (warnings.length > 0) warningsByChange.set(change, warnings);
+    noteOwnChange(change);
     return change;
   };
+  return Object.assign(send, { writes: resources.map((resource) => ({ card, resource })) });
 }
 
 export const hasNumbers = (tree) => typeof tree === 'number' || (tree instanceof Object && Object.values(tree).some(hasNumbers));
@@ -68,7 +78,7 @@ export async function signedResources(server, entries) {
   const resources = new Map(entries.map((entry) => [entry, entry.resource]));
   for (const entry of entries.filter(({ resource }) => hasNumbers(resource))) {
     const current = await latestVersion(server, entry, { parse: parseExactly });
-    if (current?.version !== entry.version) throw Object.assign(new Problem(409), { message: editingWords.stale });
+    if (current?.version !== entry.version) throw Object.assign(new Problem(409), { message: editingWords.stale, writes: [entry] });
     resources.set(entry, current.resource);
   }
   return resources;
@@ -93,29 +103,35 @@ const remarks = ({ approvals }, consortium) => approvals.flatMap(({ organization
  * Shows in `place` each signature of a submitted change as it arrives, and then the outcome. A change that is still
  * pending after twenty seconds is followed for as long as `place` is displayed.
  *
- * @param {() => void} onPending is called if the change is still pending after twenty seconds
+ * @param {object} [options]
+ * @param {() => void} [options.onPending] is called if the change is still pending after twenty seconds
+ * @param {boolean} [options.untilDecided] follows the change even if `place` is no longer displayed
  * @returns {Promise<'committed' | 'pending' | 'refused'>}
  */
-export async function follow(place, view, change, onPending = () => {}) {
+export async function follow(place, view, change, { onPending = () => {}, untilDecided = false } = {}) {
+  noteOwnChange(change);
   const { server, consortium } = view;
   const signatures = new SignatureList(view, change);
   const status = el('p', { role: 'status' }, words.saving);
   const warnings = warningsByChange.get(change) ?? [];
   const notices = warnings.map(({ message }) => el('p', { class: 'notice warning', lang: 'en' }, message));
   place.replaceChildren(signatures.element, status, quiet(words.countersignatureMeaning), ...notices);
-  const decided = signatures.watch();
+  const decided = signatures.watch(untilDecided);
   // The change has been submitted, so a failure to read its report must not look like a failure to save.
   const readReport = () => server.ask(`/v1/proposals/${change}`, { headers: { prefer: 'wait=20' } }).catch(() => null);
   let report = await readReport();
   if (!report?.final) {
     status.textContent = words.savedWaits;
     onPending();
-    if (await decided) report = await readReport();
+    for (let attempt = 0; await decided && !report?.final && attempt < REPORT_ATTEMPTS; attempt += 1) {
+      await sleep(attempt * REPORT_PAUSE_MILLIS);
+      report = await readReport();
+    }
   }
   if (!report?.final) return 'pending';
   if (report.replacedBy) {
     warningsByChange.set(report.replacedBy, warnings);
-    return follow(place, view, report.replacedBy, onPending);
+    return follow(place, view, report.replacedBy, { onPending, untilDecided });
   }
   signatures.show(report);
   if (report.state === 'committed') {
@@ -150,51 +166,56 @@ function validValues(form, check) {
 }
 
 /**
- * Opens a form that submits one change. The form keeps its input if the change is refused, and opens again if the user
- * had closed it by then. Closing the form after a submission refreshes the record.
+ * Opens a form that submits one change. Before anything is stored, the user sees the changes to the record that concern it.
+ * The form keeps its input if the change is refused. Closing the form after a submission refreshes the record.
  *
  * @param {Pick<import('./view.js').View, 'server' | 'consortium' | 'refresh'>} view
  * @param {object} options
  * @param {string} options.title
  * @param {unknown} options.fields
- * @param {(values: Record<string, string>) => Submission | Promise<Submission>} options.prepare
+ * @param {(values: Record<string, string>) => Submission | Promise<Submission>} options.prepare must not store anything
  * @param {(values: Record<string, string>) => Record<string, string | false>} [options.check] returns a message for each invalid field
- * @param {() => boolean} [options.isEdited] returns whether closing the form would discard work that is not in a text area
+ * @param {() => boolean} [options.isEdited] returns whether the form has so much work that even its Close button must ask
  * @param {string} [options.submit] the label of the submit button
- * @param {Pick<import('./clinical-warnings/review.js').WarningReview, 'element' | 'backButton' | 'saveButton' | 'confirm'>} [options.review]
+ * @param {Pick<import('./clinical-warnings/review.js').WarningReview, 'element' | 'backButton' | 'saveButton' | 'confirm'> & {drafts?: any[]}} [options.review]
  *     shows clinical warnings or possible duplicates before the change is sent
- * @param {() => void} [options.onSaved] is called once the change is pending or committed
  * @param {(outcome: 'committed' | 'pending' | 'refused', place: HTMLElement) => void} [options.onOutcome] may append to the displayed outcome
  */
-export function changeDialog(view, { title, fields, prepare, check = () => ({}), isEdited = () => false, submit = words.save, review, onSaved = () => {}, onOutcome }) {
+export function changeDialog(view, { title, fields, prepare, check = () => ({}), isEdited = () => false, submit = words.save, review, onOutcome }) {
+  const changes = new ChangeReview(view);
   const controls = el('fieldset', {}, fields, review?.element);
   const place = el('div', { class: 'outcome' });
   const save = review?.saveButton ?? el('button', { type: 'submit' }, submit);
   const close = button(words.close, () => { if (mayClose()) box.close(); });
   /** The submission whose outcome is open or unknown. Its fields stay locked, so that a retry sends the same change. */
   let current = null;
-  let [isSent, isWarned] = [false, false];
+  let isSent = false;
 
-  function mayClose() {
-    if (current || isWarned || !(isEdited() || [...form.querySelectorAll('textarea')].some((each) => each.value.trim() && each.value !== each.defaultValue))) return true;
-    isWarned = true;
-    place.replaceChildren(el('p', { class: 'notice', role: 'alert' }, editingWords.unsaved));
-    close.scrollIntoView({ block: 'nearest' });
-    return false;
+  const hasLongText = () => [...form.querySelectorAll('textarea')].some((each) => each.value.trim() && each.value !== each.defaultValue);
+  const mayClose = () => controls.disabled || !(isEdited() || hasLongText()) || confirmDiscard(box);
+
+  /** Returns the submission, or null if the user must first see a warning or a change. */
+  async function confirmedSubmission(values) {
+    const isOutdated = await changes.update();
+    const prepared = !review || await review.confirm(values, place, isOutdated) ? await prepare(values) : null;
+    if (changes.confirm(prepared?.writes ?? review?.drafts ?? []) && prepared) return prepared;
+    place.replaceChildren(...box.open ? [] : [alarm(el('p', {}, editingWords.notSaved))]);
+    return null;
   }
 
   async function send(values) {
     try {
-      if (!current && review && !await review.confirm(values, place)) return false;
-      current ??= await prepare(values);
+      current ??= await confirmedSubmission(values);
+      if (!current) return false;
       isSent = true;
-      const outcome = await follow(place, view, await current(), onSaved);
+      const outcome = await follow(place, view, await current(), { untilDecided: true });
       onOutcome?.(outcome, place);
       if (outcome === 'refused') current = null;
       return outcome !== 'refused';
     } catch (problem) {
       if (!isUncertain(problem)) current = null;
-      place.replaceChildren(notSaved(problem, current !== null));
+      const isExplained = problem.writes && !changes.confirm(problem.writes);
+      place.replaceChildren(isExplained ? alarm(el('p', {}, editingWords.notSaved)) : notSaved(problem, current !== null));
       return false;
     }
   }
@@ -206,20 +227,17 @@ export function changeDialog(view, { title, fields, prepare, check = () => ({}),
     [controls.disabled, save.disabled] = [true, true];
     place.replaceChildren(el('p', { role: 'status' }, words.saving));
     close.focus();
-    if (await send(values)) onSaved();
-    else {
-      [controls.disabled, save.disabled] = [current !== null, false];
-      if (!box.open) document.body.appendChild(box).showModal();
-    }
-    // The outcome is empty only if the review has interrupted the submission.
+    if (!await send(values)) [controls.disabled, save.disabled] = [current !== null, false];
+    // The outcome is empty only if a review has interrupted the submission.
     if (place.hasChildNodes()) close.scrollIntoView({ block: 'nearest' });
-    else review.element.focus();
+    else (changes.element.hidden ? review : changes).element.focus();
   }
 
   const oninput = () => form.querySelectorAll('[name]').forEach((control) => control.setCustomValidity(''));
-  const form = el('form', { class: 'change', onsubmit, oninput }, controls, place, el('p', { class: 'buttons' }, review?.backButton, save, close));
+  const form = el('form', { class: 'change', onsubmit, oninput }, controls, changes.element, place, el('p', { class: 'buttons' }, review?.backButton, save, close));
+  save.addEventListener('click', ignoreSecondClick);
   const box = dialog(title, form);
-  box.addEventListener('cancel', (event) => { if (event.target === box && !mayClose()) event.preventDefault(); });
+  box.addEventListener('cancel', (event) => { if (event.target === box && !event.defaultPrevented && !mayClose()) event.preventDefault(); });
   box.addEventListener('close', () => { if (isSent) view.refresh(); });
 }
 

@@ -1,6 +1,9 @@
 // The dialogs that create and end Consents. They write through `/fhir`, because a patient's token cannot write to `/v1`.
 
 import { consentResource, hasEnded, isPatientsOwnDenial } from './consent-terms.js';
+import { ChangeReview, ignoreSecondClick } from './dialog/change-review.js';
+import { noteOwnChange } from './dialog/seen-record.js';
+import { words as editingWords } from './editing/words.js';
 import { el } from './element.js';
 import { button, dialog } from './parts.js';
 import { mayWriteConsents } from './permissions.js';
@@ -52,7 +55,8 @@ export function consentWriter(view) {
   return async (patient, terms) => {
     const key = JSON.stringify([patient.card, terms]);
     if (!sent.has(key)) sent.set(key, { ...consentResource(await fhirId(patient), terms), id: crypto.randomUUID() });
-    await view.server.ask('/fhir/Consent', /** @type {object} */ ({ method: 'POST', body: sent.get(key), headers: { prefer: 'wait=20' } }));
+    const { meta } = await view.server.ask('/fhir/Consent', /** @type {object} */ ({ method: 'POST', body: sent.get(key), headers: { prefer: 'wait=20' } }));
+    noteOwnChange(meta?.versionId);
   };
 }
 
@@ -65,14 +69,23 @@ export function consentWriter(view) {
  */
 export function openConsentDialog(view, { title, content, confirm, send }) {
   const outcome = el('div', {});
-  const submit = el('button', { type: 'submit' }, confirm);
+  const changes = new ChangeReview(view);
+  const submit = el('button', { type: 'submit', onclick: ignoreSecondClick }, confirm);
   const report = (/** @type {string} */ text) => outcome.replaceChildren(el('p', { role: 'status' }, text));
   let isSent = false;
   const onsubmit = async (/** @type {Event} */ event) => {
     event.preventDefault();
     submit.disabled = true;
-    isSent = true;
     report(words.saving);
+    // After an attempt whose response was lost, the user's own Consent would look like someone else's.
+    if (!isSent) await changes.update();
+    if (!changes.confirm([{ card: '', resource: { resourceType: 'Consent' } }])) {
+      outcome.replaceChildren(...box.open ? [] : [el('p', { class: 'alarm', role: 'alert' }, editingWords.notSaved)]);
+      submit.disabled = false;
+      changes.element.focus();
+      return;
+    }
+    isSent = true;
     try {
       await send();
       report(words.saved);
@@ -84,7 +97,7 @@ export function openConsentDialog(view, { title, content, confirm, send }) {
     }
     outcome.scrollIntoView({ block: 'nearest' });
   };
-  const box = dialog(title, el('form', { onsubmit }, content, outcome, el('p', { class: 'buttons' }, submit, button(words.close, () => box.close()))));
+  const box = dialog(title, el('form', { onsubmit }, content, changes.element, outcome, el('p', { class: 'buttons' }, submit, button(words.close, () => box.close()))));
   box.addEventListener('close', () => { if (isSent) view.refresh(); });
 }
 
@@ -97,11 +110,12 @@ export function openConsentDialog(view, { title, content, confirm, send }) {
  */
 async function endConsent(entry, view) {
   const id = await fhirId(entry);
-  await view.server.ask(`/fhir/Consent/${id}?card=${entry.card}`, /** @type {object} */ ({
+  const { meta } = await view.server.ask(`/fhir/Consent/${id}?card=${entry.card}`, /** @type {object} */ ({
     method: 'PUT',
     body: { ...entry.resource, id, status: 'inactive' },
     headers: { 'if-match': `W/"${entry.version}"`, prefer: 'wait=20, handling=lenient' },
   }));
+  noteOwnChange(meta?.versionId);
 }
 
 /**

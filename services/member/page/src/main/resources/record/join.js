@@ -23,7 +23,7 @@ export async function decide({ server, consortium }, cards, decision, place, con
     const places = changes.map(() => el('div', { class: 'outcome' }));
     place.replaceChildren(...places.length ? places : [el('p', { role: 'status' }, words.saved)]);
     const outcomes = await Promise.all(changes.map((change, index) => new Promise((resolve) => {
-      follow(places[index], { server, consortium }, change, () => resolve('pending')).then(resolve);
+      follow(places[index], { server, consortium }, change, { onPending: () => resolve('pending') }).then(resolve);
     })));
     if (outcomes.includes('refused')) {
       place.prepend(el('p', { class: 'alarm' }, words.decisionFailed));

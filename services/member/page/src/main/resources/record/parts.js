@@ -1,5 +1,8 @@
 // Pieces of which all parts of the page are made. "Nothing there" and "not read" never look alike.
 
+import { reportLateAlerts } from './dialog/late-alerts.js';
+import { guardDates } from './dialog/plausible-dates.js';
+import { guardUnsavedInput } from './dialog/unsaved-input.js';
 import { el } from './element.js';
 import { filterable, rowText } from './filter/filter.js';
 import { locator } from './redraw.js';
@@ -144,6 +147,7 @@ export function dialog(title, ...inside) {
     if (!opener.isConnected) findOpener()?.focus({ preventScroll: true }); // The record was redrawn in the meantime.
   };
   const box = el('dialog', { 'aria-labelledby': id, onclose }, el('h2', { id }, title), ...inside);
+  [guardUnsavedInput, guardDates, reportLateAlerts].forEach((guard) => guard(box));
   document.body.append(box);
   box.showModal();
   return box;

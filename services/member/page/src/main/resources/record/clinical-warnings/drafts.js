@@ -35,6 +35,14 @@ export async function checkDrafts(server, card, resources) {
 export const withoutReplaced = (warnings, replaced) => warnings.filter(({ reason, evidence }) => reason !== 'possibly-current' || evidence.length >= MAX_EVIDENCE
   || evidence.length === 0 || !evidence.every(({ card, type, id }) => replaced.some((each) => each.card === card && each.type === type && each.id === id)));
 
+/**
+ * Returns whether a draft has a warning that the user has not seen in this form.
+ *
+ * @type {(warnings: Warning[][], seen: Warning[][]) => boolean}
+ */
+export const hasNewWarning = (warnings, seen) => warnings.some((all, index) => all
+  .some(({ level, detail }) => !seen[index]?.some((each) => each.level === level && each.detail === detail)));
+
 /** @type {(evidence: Warning['evidence'][number], record: View['record']) => import('../view.js').Entry | undefined} */
 const entryOf = ({ card, type, id }, record) => record.target({ card }, { reference: `${type}/${id}` });
 

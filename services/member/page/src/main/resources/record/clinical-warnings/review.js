@@ -7,7 +7,7 @@ import { typeName } from '../format/type-name.js';
 import { button, quiet } from '../parts.js';
 import { readDrafts } from '../readings.js';
 import { words as shared } from '../words.js';
-import { checkDrafts, isRestricted, loadEvidence, withoutReplaced, withOverride } from './drafts.js';
+import { checkDrafts, hasNewWarning, isRestricted, loadEvidence, withoutReplaced, withOverride } from './drafts.js';
 import { failureBox, isFinding, warningBox } from './warning.js';
 import { words } from './words.js';
 
@@ -26,11 +26,14 @@ export class WarningReview {
 
   backButton = button(words.back, () => this.#goBack(), { class: 'back', hidden: true });
 
-  /** The second click of a double click on "Save" must not dismiss a notice that the user has not seen. */
-  saveButton = el('button', { type: 'submit', onclick: (/** @type {MouseEvent} */ event) => { if (event.detail > 1) event.preventDefault(); } }, shared.save);
+  saveButton = el('button', { type: 'submit' }, shared.save);
+
+  /** The drafts that were last checked. @type {Write[]} */
+  drafts = [];
 
   /** @type {Warning[][]} */
   #warnings = [];
+  #hasFailed = false;
   #view;
   #fields;
   #build;
@@ -54,14 +57,18 @@ export class WarningReview {
    *
    * @param {Values} values
    * @param {HTMLElement} status displays the progress
+   * @param {boolean} isOutdated whether the record may have changed since the displayed warnings were computed
    */
-  async confirm(values, status) {
-    if (!this.element.hidden) return true;
+  async confirm(values, status, isOutdated) {
+    const isShown = !this.element.hidden;
+    if (isShown && !isOutdated) return true;
     status.replaceChildren(el('p', { role: 'status' }, words.checking));
     const drafts = await this.#build(values);
     const warnings = await checkDrafts(this.#view.server, drafts[0].card, drafts.map(({ resource }) => resource));
-    this.#warnings = warnings?.map((each) => withoutReplaced(each, this.#replaced)) ?? [];
-    if (warnings && this.#warnings.every((each) => each.length === 0)) return true;
+    const [seen, hadFailed] = [isShown ? this.#warnings : [], isShown && this.#hasFailed];
+    [this.drafts, this.#hasFailed] = [drafts, !warnings];
+    this.#warnings = warnings?.map((each) => withoutReplaced(each, this.#replaced)) ?? seen;
+    if (warnings ? !hasNewWarning(this.#warnings, seen) : hadFailed) return true;
     // A warning must be shown even if the service cannot read its draft.
     const [described] = await Promise.all([readDrafts(this.#view, drafts).catch(() => []), loadEvidence(this.#warnings.flat(), this.#view.record)]);
     status.replaceChildren();

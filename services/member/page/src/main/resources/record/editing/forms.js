@@ -80,7 +80,7 @@ export function openForm(view, { title, submit, reason, fields, check, writes, e
       const context = contextOf(view, await signedResources(view.server, entries));
       const drafts = await writes(values, { ...context, once: (reviewed ?? context).once });
       const confirmed = review?.withOverrides(drafts, values) ?? drafts;
-      return send?.(confirmed) ?? submissionOf(view, confirmed, reason, entries);
+      return Object.assign(await send?.(confirmed) ?? submissionOf(view, confirmed, reason, entries), { writes: confirmed });
     },
   });
 }

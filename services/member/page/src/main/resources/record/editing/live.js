@@ -57,7 +57,7 @@ export class LiveUpdater {
     while (!view.signal.aborted) {
       const pause = sleep(MIN_POLL_MILLIS);
       try {
-        if (!document.hidden && await hasChanged(view)) return true;
+        if (!document.hidden && await hasChanged(view, view.record.cards.length > 1 ? LINKED_WAIT_SECONDS : WAIT_SECONDS)) return true;
         if (!view.signal.aborted) this.element.replaceChildren();
       } catch (/** @type {any} */ problem) {
         if (view.signal.aborted) break;
@@ -78,15 +78,16 @@ export class LiveUpdater {
 }
 
 /**
- * Waits for a limited time for a change to one of the record's cards.
+ * Returns whether one of the record's cards has another revision by now.
  *
- * @param {View} view
+ * @param {Pick<View, 'server' | 'record' | 'signal'>} view
+ * @param {number} waitSeconds how long to wait for a change to the first card
  */
-async function hasChanged({ server, record, signal }) {
+export async function hasChanged({ server, record, signal }, waitSeconds) {
   /** @type {{card: string, revision: string}[]} */
   const cards = record.cards;
   for (const card of cards) {
-    const wait = card === cards[0] ? (cards.length > 1 ? LINKED_WAIT_SECONDS : WAIT_SECONDS) : 0;
+    const wait = card === cards[0] ? waitSeconds : 0;
     const path = `/v1/cards/${card.card}/changed?since=${card.revision}`;
     if ((await server.ask(path, { signal, headers: { prefer: `wait=${wait}` } })).changed) return true;
   }

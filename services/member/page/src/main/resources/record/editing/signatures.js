@@ -9,6 +9,7 @@ import { words } from './words.js';
 
 const FIRST_PAUSE_MILLIS = 60;
 const MAX_PAUSE_MILLIS = 2000;
+const HIDDEN_PAUSE_MILLIS = 5000;
 const BACKOFF_FACTOR = 1.3;
 
 /** A change is committed as soon as it has enough signatures. The remaining ones usually arrive within these pauses. */
@@ -43,16 +44,17 @@ export class SignatureList {
   /**
    * Polls the service while the list is displayed. These requests return no patient data, and are not in the access log.
    *
+   * @param {boolean} untilDecided whether to continue when the list is no longer displayed
    * @returns {Promise<boolean>} whether the change has been decided
    */
-  async watch() {
-    for (let pause = FIRST_PAUSE_MILLIS; this.element.isConnected; pause = Math.min(pause * BACKOFF_FACTOR, MAX_PAUSE_MILLIS)) {
+  async watch(untilDecided) {
+    for (let pause = FIRST_PAUSE_MILLIS; this.element.isConnected || untilDecided; pause = Math.min(pause * BACKOFF_FACTOR, MAX_PAUSE_MILLIS)) {
       await this.#poll();
       if (this.#isFinal) {
         this.#collectLateSignatures();
         return true;
       }
-      await sleep(pause);
+      await sleep(this.element.isConnected || pause < MAX_PAUSE_MILLIS ? pause : HIDDEN_PAUSE_MILLIS);
     }
     return false;
   }

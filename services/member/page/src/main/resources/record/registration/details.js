@@ -1,5 +1,6 @@
 // Converts between a Patient and the values of the demographics form. An edit changes only the elements that it concerns.
 
+import { checkYear } from '../dialog/plausible-dates.js';
 import { date } from '../patient-query.js';
 import { formatAddress, formatName, HL7 } from '../format/datatypes.js';
 import { join, lookup, many, textOf } from '../format/json.js';
@@ -225,7 +226,7 @@ export function checkValues(before, values, now) {
     family: !values.family && !values.given && hadName && errors.name,
     nameEdit: hadName && differ(before, values, NAME) && !values.nameEdit && errors.nameEdit,
     birthDate: (Boolean(values.birthDate) === Boolean(values.birthDateUnknown) && errors.birthDateOrUnknown)
-      || (isEdited('birthDate') && ((!birthDate && errors.birthDate) || (startOf(birthDate) > now && errors.future))),
+      || (isEdited('birthDate') && ((!birthDate && errors.birthDate) || (startOf(birthDate) > now && errors.future) || checkYear(birthDate, now))),
     birthOrder: isEdited('birthOrder') && !/^[1-9]$/.test(values.birthOrder) && errors.birthOrder,
     email: isEdited('email') && !/^[^\s@]+@[^\s@]+$/.test(values.email) && errors.email,
     ...Object.fromEntries(systems.map((key) => [key, errors.system])),

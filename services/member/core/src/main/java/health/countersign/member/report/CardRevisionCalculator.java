@@ -39,6 +39,11 @@ public record CardRevisionCalculator(LocalMember self, ResourceAccessPolicy acce
                         .filter(access::reports)
                         .forEach(missing ->
                                 parts.add("missing " + missing.change().hex()));
+        // The key of a restricted change arrives some time after the Consent that shares it, without a further change.
+        new RestrictedChangeTable(session)
+                .readable(card).stream()
+                        .filter(this::isVisible)
+                        .forEach(shared -> parts.add("restricted " + shared.hex()));
         new LinkedCardFinder(session)
                 .of(card).stream()
                         .filter(access::lists)

@@ -50,6 +50,16 @@ public record RestrictedChangeTable(SqlSession session) {
                 card.value()));
     }
 
+    /** Works like {@link #of}, but returns only the changes whose key this organization has, ordered by id. */
+    public List<ChangeId> readable(CardId card) {
+        return session.list(
+                "SELECT DISTINCT r.change_id FROM restricted_entries r WHERE r.card = ? AND r.ordinary = 0"
+                        + " AND EXISTS (SELECT 1 FROM restricted_keys k WHERE k.change_id = r.change_id)"
+                        + " ORDER BY r.change_id",
+                row -> new ChangeId(row.getString(1)),
+                card.value());
+    }
+
     /** Works like {@link #of}, but returns every change that has its own key. */
     public Set<ChangeId> withOwnKey(CardId card) {
         return Set.copyOf(session.list(
