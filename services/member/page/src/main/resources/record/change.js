@@ -194,12 +194,15 @@ export function changeDialog(view, { title, fields, prepare, check = () => ({}),
   const hasLongText = () => [...form.querySelectorAll('textarea')].some((each) => each.value.trim() && each.value !== each.defaultValue);
   const mayClose = () => controls.disabled || !(isEdited() || hasLongText()) || confirmDiscard(box);
 
+  /** A review explains itself, unless the user has closed the form. */
+  const interrupt = () => place.replaceChildren(...box.open ? [] : [alarm(el('p', {}, editingWords.notSaved))]);
+
   /** Returns the submission, or null if the user must first see a warning or a change. */
   async function confirmedSubmission(values) {
-    const isOutdated = await changes.update();
-    const prepared = !review || await review.confirm(values, place, isOutdated) ? await prepare(values) : null;
+    const changedRecord = await changes.update();
+    const prepared = !review || await review.confirm(values, place, changedRecord) ? await prepare(values) : null;
     if (changes.confirm(prepared?.writes ?? review?.drafts ?? []) && prepared) return prepared;
-    place.replaceChildren(...box.open ? [] : [alarm(el('p', {}, editingWords.notSaved))]);
+    interrupt();
     return null;
   }
 
@@ -214,8 +217,8 @@ export function changeDialog(view, { title, fields, prepare, check = () => ({}),
       return outcome !== 'refused';
     } catch (problem) {
       if (!isUncertain(problem)) current = null;
-      const isExplained = problem.writes && !changes.confirm(problem.writes);
-      place.replaceChildren(isExplained ? alarm(el('p', {}, editingWords.notSaved)) : notSaved(problem, current !== null));
+      if (problem.writes && !changes.confirm(problem.writes)) interrupt();
+      else place.replaceChildren(notSaved(problem, current !== null));
       return false;
     }
   }

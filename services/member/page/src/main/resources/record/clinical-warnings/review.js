@@ -57,11 +57,13 @@ export class WarningReview {
    *
    * @param {Values} values
    * @param {HTMLElement} status displays the progress
-   * @param {boolean} isOutdated whether the record may have changed since the displayed warnings were computed
+   * @param {import('../record.js').Record} [changedRecord] is given if the displayed warnings may be out of date
    */
-  async confirm(values, status, isOutdated) {
+  async confirm(values, status, changedRecord) {
     const isShown = !this.element.hidden;
-    if (isShown && !isOutdated) return true;
+    if (isShown && !changedRecord) return true;
+    // Evidence that the record lacks would count as restricted.
+    if (changedRecord) this.#view = { ...this.#view, record: changedRecord };
     status.replaceChildren(el('p', { role: 'status' }, words.checking));
     const drafts = await this.#build(values);
     const warnings = await checkDrafts(this.#view.server, drafts[0].card, drafts.map(({ resource }) => resource));

@@ -33,12 +33,12 @@ export class ChangeReview {
     this.#seen = view.record && new SeenRecord({ server: view.server, record: view.record });
   }
 
-  /** Returns whether the record has, or may have, changed in any way since the last call. */
+  /** Returns the newest known state of the record if it has, or may have, changed in any way since the last call. */
   async update() {
     const result = await this.#seen?.update() ?? 'unchanged';
     if (result !== 'unknown') this.#failure = 'no';
     else if (this.#failure === 'no') this.#failure = 'unreported';
-    return result !== 'unchanged';
+    return result === 'unchanged' ? undefined : this.#seen?.latest;
   }
 
   /**

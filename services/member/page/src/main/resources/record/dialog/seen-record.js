@@ -58,6 +58,8 @@ export class SeenRecord {
   #shown;
   /** @type {Set<string>} */
   #versions;
+  /** The entries of the last read, without the pages that were loaded into it later. @type {Entry[]} */
+  #entries = [];
 
   /** @param {Pick<import('../view.js').View, 'server' | 'record'>} view */
   constructor({ server, record }) {
@@ -76,6 +78,7 @@ export class SeenRecord {
     try {
       if (!await hasChanged({ server: this.#server, record: this.latest, signal: AbortSignal.timeout(TIMEOUT_MILLIS) }, 0)) return 'unchanged';
       this.latest = await rereadRecord(this.#server, this.#shown);
+      this.#entries = entriesOf(this.latest);
       return 'changed';
     } catch {
       return 'unknown';
@@ -91,7 +94,7 @@ export class SeenRecord {
     // A page of a long record that was loaded after the form opened also has entries that are not new.
     const older = new Set(this.#shown.entries.filter(({ at }) => at <= this.#shown.now).map(versionName));
     const isSeen = (/** @type {Entry} */ entry) => ownChanges.has(entry.version) || [this.#versions, older].some((each) => each.has(versionName(entry)));
-    return entriesOf(this.latest).filter((entry) => !isSeen(entry) && concerns(entry, writes));
+    return this.#entries.filter((entry) => !isSeen(entry) && concerns(entry, writes));
   }
 
   /** @param {Entry[]} entries */
