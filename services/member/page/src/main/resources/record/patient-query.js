@@ -1,5 +1,7 @@
 // Turns the text of the patient search box into FHIR search parameters.
 
+import { spellingsOf } from './format/spelling.js';
+
 /** @typedef {[string, string][]} Parameters */
 
 /**
@@ -47,9 +49,20 @@ const spellings = (name) => ["'", '’'].map((apostrophe) => name.replace(/['’
 function nameParameters(text) {
   return text.split(',').flatMap((part) => part.split(/[\s\p{Pd}]+/u).filter(Boolean).map((word, index, all) => {
     const before = all.slice(Math.max(0, index + 1 - MAX_JOINED_WORDS), index);
-    const alternatives = [word, ...[...before.keys()].map((start) => [...before.slice(start), word].join(' '))].flatMap(spellings);
+    const alternatives = [word, ...[...before.keys()].map((start) => [...before.slice(start), word].join(' '))].flatMap(spellingsOf).flatMap(spellings);
     return /** @type {[string, string]} */ (['name:text', [...new Set(alternatives)].join(',')]);
   }));
+}
+
+/**
+ * FHIR compares identifiers with their case, so the value is also tried in capital and in small letters. A system keeps its case.
+ *
+ * @type {(text: string) => string}
+ */
+function identifierAlternatives(text) {
+  const start = text.indexOf('|') + 1;
+  const value = text.slice(start);
+  return [...new Set([value, value.toUpperCase(), value.toLowerCase()])].map((each) => (text.slice(0, start) + each).replace(/[\\,$]/g, '\\$&')).join(',');
 }
 
 /**
@@ -65,6 +78,6 @@ export function searches(input) {
   const names = nameParameters(text.replace(/[^\s,]+/g, (word) => (isDate(word) ? '' : word)));
   const mayBeIdentifier = /\d/.test(text) && (birthDates.length === 0 || /^[\d-]+$/.test(text));
   /** @type {Parameters} */
-  const identifier = mayBeIdentifier ? [['identifier', text.replace(/[\\,$]/g, '\\$&')]] : [];
+  const identifier = mayBeIdentifier ? [['identifier', identifierAlternatives(text)]] : [];
   return [[...names, ...birthDates], identifier].filter((parameters) => parameters.length > 0);
 }

@@ -61,7 +61,8 @@ test('a date is found however it is written, and a day is the same everywhere', 
 test('a text with a number can be a name or a number', () => {
   assert.deepEqual(searches('Anna Miller 3.2.1980'), [[['name:text', 'Anna'], ['name:text', 'Miller,Anna Miller'], ['birthdate', '1980-02-03']]]);
   assert.equal(searches('Miller 1980').length, 1);
-  assert.deepEqual(searches('MRN 7')[1], [['identifier', 'MRN 7']]);
+  assert.deepEqual(searches('MRN 7')[1], [['identifier', 'MRN 7,mrn 7']]);
+  assert.deepEqual(searches('urn:Own|b-5501')[1], [['identifier', 'urn:Own|b-5501,urn:Own|B-5501']]);
   assert.deepEqual(searches('2024-17').at(-1), [['identifier', '2024-17']]);
   assert.deepEqual(searches(' , '), []);
   assert.deepEqual(['Miller 31.2.1980', 'Miller 13/1/1980', 'Miller 29.2.1980'].map(invalidDate), ['31.2.1980', '13/1/1980', undefined]);
@@ -71,6 +72,8 @@ test('a word of a name can continue the words before it, but not across a comma'
   const values = (text) => searches(text)[0].map(([, value]) => value);
   assert.deepEqual(values('De la Cruz, Ida'), ['De', 'la,De la', 'Cruz,De la Cruz,la Cruz', 'Ida']);
   assert.deepEqual(values('Smith-Jones'), ['Smith', 'Jones,Smith Jones']);
+  assert.deepEqual(['Mueller', 'Müller', 'Weiß', 'Groesser', 'Sue', 'Bauer'].flatMap(values),
+    ['Mueller,Müller', 'Müller,Mueller', 'Weiß,Weiss', 'Groesser,Groeßer,Grösser,Größer', 'Sue', 'Bauer']);
   assert.deepEqual(values('O’Brien'), ["O'Brien,O’Brien"]);
   assert.equal(values('a b c d e f g').at(-1).split(',').length, 5);
 });

@@ -75,7 +75,7 @@ test('a new Patient has no empty elements', () => {
 test('invalid values are named by their field', () => {
   const before = valuesOf(stored(), NOW);
   const invalid = (values) => Object.entries(checkValues(before, { ...before, ...values }, NOW)).filter(([, message]) => message).map(([name]) => name).join();
-  for (const birthDate of ['', '1980-02-30', '1980-13', '2026-06-03', 'May']) assert.equal(invalid({ birthDate }), 'birthDate', birthDate);
+  for (const birthDate of ['', '1980-02-30', '1980-13', '2026-06-03', 'May', '3.2.1080']) assert.equal(invalid({ birthDate }), 'birthDate', birthDate);
   for (const values of [{}, { birthDate: '1980' }, { birthDate: '', birthDateUnknown: 'on' }, { given: '', nameEdit: 'error' }]) assert.equal(invalid(values), '');
   assert.equal(invalid({ family: '', given: '', birthOrder: '0', email: 'x', number0System: 'Hospital A' }), 'family,nameEdit,birthOrder,email,number0System');
 });

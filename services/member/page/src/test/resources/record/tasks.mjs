@@ -8,7 +8,8 @@ import { documentRows } from './documents/tab.js';
 import { loadUnlessAbandoned } from './editing/actions.js';
 import { doseChange, doseValues, exceedsForm } from './editing/dose.js';
 import { contextOf } from './editing/forms.js';
-import { checkRange, checkValue, corrected, parseSigned, result, resultValues } from './editing/results.js';
+import { checkRange, checkValue, corrected, parseSigned, relabeledLimits, result, resultValues } from './editing/results.js';
+import { dosage } from './editing/resources.js';
 import { retractionOf } from './editing/retraction.js';
 import { settlementOf } from './editing/settle-forms.js';
 import { stop } from './editing/status-forms.js';
@@ -253,6 +254,16 @@ test('a stop replaces a planned end, and keeps an earlier one', () => {
   const now = new Date(2026, 0, 3, 12);
   const endAfterStop = (end) => stop(statement('1', { effectivePeriod: { start: '2026-01-01', end } }), {}, { now }).effectivePeriod.end;
   assert.deepEqual([endAfterStop('2026-01-08').slice(0, 10), endAfterStop('2026-01-02')], ['2026-01-03', '2026-01-02']);
+  assert.equal(endAfterStop(undefined).slice(0, 10), '2026-01-03');
+});
+
+test('a dose can be given once or at bedtime, and in milliequivalents', async () => {
+  const orderOf = (frequency) => order('1', { dosageInstruction: [dosage({ dose: '20', unit: 'mEq', frequency, route: 'sublingual' })] });
+  assert.deepEqual([(await read(orderOf('once'))).dosage, (await read(orderOf('bedtime'))).dosage],
+    ['20 mEq (once only), Sublingual route', '20 mEq once daily before bedtime, Sublingual route']);
+  assert.equal((await read({ ...orderOf('once'), authoredOn: new Date(Date.now() - 60_000).toISOString() })).reading.group, 'current');
+  const { unit, frequency, route } = doseValues({ resource: orderOf('bedtime') }, 0);
+  assert.deepEqual([unit, frequency, route], ['mEq', 'bedtime', 'sublingual']);
 });
 
 test('a settlement is as confidential as any entry from which its id derives', async () => {
@@ -436,6 +447,24 @@ test('a correction states the earlier value, and drops its flag, its narrative a
   const moved = await correct(before, { day: '2026-02-01', time: '', flag: 'keep' });
   assert.deepEqual([moved.effectiveDateTime, moved.effectivePeriod, moved.interpretation, moved.valueQuantity], ['2026-02-01', undefined, flag('HH'), before.valueQuantity]);
   assert.equal(resultValues(parseWithPrecision('{"valueQuantity": {"value": 4.0}}')).value, '4.0');
+});
+
+test('a range with a unit is stored as a range, and can be corrected', async () => {
+  const typed = { value: '5-10', unit: '/HPF', low: '0', high: '5', status: 'final', day: '2026-03-01', time: '' };
+  const stored = result(typed, context(), { code: { text: 'Leukocytes' } });
+  assert.deepEqual([checkValue(typed, ''), Boolean(checkValue({ ...typed, value: '10-5' }, '').value)], [{ value: false }, true]);
+  assert.deepEqual((await read(stored)).reading.details.slice(0, 2), ['5–10 /HPF', 'not assessed']);
+  const severityOf = async (value) => (await read(result({ ...typed, value }, context(), { code: {} }))).reading.severity;
+  assert.deepEqual([await severityOf('0-2'), await severityOf('10-20')], [undefined, 'abnormal']);
+  const next = await correct(stored, { value: '10 – 20' });
+  assert.deepEqual([next.valueRange.high, next.referenceRange], [{ value: 20, unit: '/HPF' }, stored.referenceRange]);
+  assert.equal(result({ ...typed, unit: '' }, context(), { code: {} }).valueString, '5-10');
+});
+
+test('a limit keeps its number under another unit only if the user confirms that', () => {
+  const initial = { unit: 'mg/dL', low: '70', high: '99' };
+  const edits = [{}, { unit: 'mmol/L' }, { unit: 'mmol/L', low: '3.9' }, { unit: 'mmol/L', low: '', high: '5.5' }, { unit: 'mg/dl', rangeFits: 'on' }];
+  assert.deepEqual(edits.map((edit) => relabeledLimits({ ...initial, ...edit }, initial).join()), ['', 'low,high', 'high', '', '']);
 });
 
 test('a correction changes one component, also in a copy that lists them in another order', async () => {

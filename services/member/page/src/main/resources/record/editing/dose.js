@@ -92,10 +92,9 @@ export function exceedsForm(medicine) {
 }
 
 /** @type {(timing: any) => string} */
-function frequencyOf(timing) {
-  const { frequency, period, periodUnit, ...others } = timing.repeat ?? {};
-  const isPlain = Object.keys({ ...others, ...without(timing, /^repeat$/) }).length === 0;
-  return Object.keys(FREQUENCIES).find((name) => isPlain && FREQUENCIES[name].join() === [frequency, period, periodUnit].join()) ?? KEEP;
+function frequencyOf({ repeat = {}, ...others }) {
+  const textOfRepeat = (/** @type {object} */ elements) => Object.entries(elements).sort().join(';');
+  return Object.keys(FREQUENCIES).find((name) => Object.keys(others).length === 0 && textOfRepeat(FREQUENCIES[name]) === textOfRepeat(repeat)) ?? KEEP;
 }
 
 /** @type {(dose: any) => string} */
@@ -205,7 +204,7 @@ export function stoppedNow(medicine, reason, now) {
 }
 
 /** @type {(medicine: any, now: Date) => boolean} */
-export const hasPlannedEnd = (medicine, now) => endOf(storedPeriod(medicine)?.end ?? periodOf(medicine).end) > now.getTime();
+export const hasPastEnd = (medicine, now) => endOf(storedPeriod(medicine)?.end ?? periodOf(medicine).end) <= now.getTime();
 
 /**
  * Undoes `stoppedNow`, and keeps what has changed since, such as a comment.

@@ -21,12 +21,18 @@ export const UCUM = 'http://unitsofmeasure.org';
 const HL7 = 'http://terminology.hl7.org/CodeSystem';
 
 /** UCUM codes, by the key of their label. @type {Record<string, string>} */
-export const DOSE_UNITS = { mg: 'mg', g: 'g', mcg: 'ug', mL: 'mL', units: '[iU]', tablet: '{tbl}', capsule: '{capsule}', drop: '[drp]', puff: '{puff}' };
+export const DOSE_UNITS = {
+  mg: 'mg', g: 'g', mcg: 'ug', mL: 'mL', mEq: 'meq', mmol: 'mmol', units: '[iU]',
+  tablet: '{tbl}', capsule: '{capsule}', drop: '[drp]', puff: '{puff}', spray: '{spray}', patch: '{patch}',
+};
 
-/** Each value is a frequency, a period and the period's unit. @type {Record<string, [number, number, string]>} */
+/** @type {(frequency: number, period: number, periodUnit: string) => object} */
+const per = (frequency, period, periodUnit) => ({ frequency, period, periodUnit });
+
+/** Each value has the elements of a `Timing.repeat`. @type {Record<string, object>} */
 export const FREQUENCIES = {
-  daily: [1, 1, 'd'], twice: [2, 1, 'd'], thrice: [3, 1, 'd'], fourTimes: [4, 1, 'd'],
-  q4h: [1, 4, 'h'], q6h: [1, 6, 'h'], q8h: [1, 8, 'h'], q12h: [1, 12, 'h'], weekly: [1, 1, 'wk'],
+  once: { count: 1 }, daily: per(1, 1, 'd'), bedtime: { ...per(1, 1, 'd'), when: ['HS'] }, twice: per(2, 1, 'd'), thrice: per(3, 1, 'd'), fourTimes: per(4, 1, 'd'),
+  q4h: per(1, 4, 'h'), q6h: per(1, 6, 'h'), q8h: per(1, 8, 'h'), q12h: per(1, 12, 'h'), weekly: per(1, 1, 'wk'),
 };
 
 /** @type {Record<string, [string, string]>} */
@@ -37,7 +43,15 @@ export const ROUTES = {
   intramuscular: ['78421000', 'Intramuscular route'],
   inhaled: ['447694001', 'Respiratory tract route'],
   topical: ['6064005', 'Topical route'],
+  transdermal: ['45890007', 'Transdermal route'],
+  sublingual: ['37839007', 'Sublingual route'],
+  nasal: ['46713006', 'Nasal route'],
+  ophthalmic: ['54485002', 'Ophthalmic route'],
+  otic: ['10547007', 'Otic route'],
   rectal: ['37161004', 'Rectal route'],
+  vaginal: ['16857009', 'Vaginal route'],
+  nasogastric: ['127492001', 'Nasogastric route'],
+  gastrostomy: ['127490009', 'Gastrostomy route'],
 };
 
 /** @type {Record<string, [string, string]>} */
@@ -148,11 +162,10 @@ export const problem = (values, { patient, user, now }, code) => resource('Condi
 
 /** @param {Values} values */
 export function dosage(values) {
-  const [frequency, period, periodUnit] = FREQUENCIES[values.frequency] ?? [];
   const boundsPeriod = (values.start || values.end) && withoutEmpty({ start: values.start, end: values.end });
   return withoutEmpty({
     patientInstruction: values.instructions,
-    timing: { repeat: withoutEmpty({ boundsPeriod, frequency, period, periodUnit }) },
+    timing: { repeat: withoutEmpty({ boundsPeriod, ...FREQUENCIES[values.frequency] }) },
     asNeededBoolean: Boolean(values.asNeeded),
     route: values.route in ROUTES && concept(SNOMED, ...ROUTES[values.route]),
     doseAndRate: [{ doseQuantity: quantity(values.dose, values.unit, DOSE_UNITS[values.unit]) }],

@@ -10,10 +10,10 @@ import { terms } from '../format/words.js';
 import { readResources } from '../readings.js';
 import { termField } from '../terms/field.js';
 import { addForm } from './add-forms.js';
-import { input, row, select, textArea } from './fields.js';
+import { checkbox, input, row, select, textArea } from './fields.js';
 import { notice, scopeSummary } from './notices.js';
 import { today } from './resources.js';
-import { checkRange, checkValue, collectionTime, corrected, FLAGS, hasPlainRange, isChanged, partsOf, result, resultValues } from './results.js';
+import { checkRange, checkValue, collectionTime, corrected, FLAGS, hasPlainRange, isChanged, partsOf, relabeledLimits, result, resultValues } from './results.js';
 import { scopeOf } from './tasks.js';
 import { newVersions, withdrawn } from './versions.js';
 import { words } from './words.js';
@@ -94,12 +94,28 @@ async function describeParts(parts, { server }) {
   return (await readResources(server, resources)).map((each) => each.result ?? {});
 }
 
+/**
+ * Returns a checkbox that appears while the unit differs from the one for which the reference range was given.
+ *
+ * @type {(valueFields: HTMLElement, initial: Values) => HTMLElement}
+ */
+function rangeConfirmation(valueFields, initial) {
+  const unit = /** @type {HTMLInputElement} */ (valueFields.querySelector('[name=unit]'));
+  const place = el('div', { hidden: true });
+  unit.addEventListener('input', () => {
+    place.hidden = unit.value.trim() === initial.unit;
+    place.replaceChildren(checkbox('rangeFits'));
+  });
+  return place;
+}
+
 /** @type {(part: Part, initial: Values, texts: import('../entries.js').Result) => unknown} */
 function partFields({ holder, suffix, hasValue }, initial, { flags, range = '' }) {
   const hasRangeFields = !suffix && hasPlainRange(holder) && (hasValue || holder.referenceRange);
+  const valueFields = hasValue && valueRow(initial, suffix, Boolean(initial[`value${suffix}`]));
   const fields = [
-    hasValue && valueRow(initial, suffix, Boolean(initial[`value${suffix}`])),
-    hasRangeFields ? rangeRow(initial) : holder.referenceRange && quiet(words.notices.rangeKept(range)),
+    valueFields,
+    hasRangeFields ? [rangeRow(initial), valueFields && (initial.low || initial.high) && rangeConfirmation(valueFields, initial)] : holder.referenceRange && quiet(words.notices.rangeKept(range)),
     ((!suffix && hasValue) || holder.interpretation) && flagField(flags, suffix),
   ];
   return suffix ? el('fieldset', { class: 'form-part' }, el('legend', {}, formatConcept(holder.code)), fields) : fields;
@@ -112,6 +128,7 @@ function checkCorrection(observation, initial, values) {
   return {
     ...Object.assign({}, ...parts.filter(({ suffix }) => isChanged(values, initial, `value${suffix}`, `unit${suffix}`)).map(({ suffix }) => checkValue(values, suffix))),
     ...isChanged(values, initial, 'low', 'high', 'unit') && checkRange(values),
+    ...Object.fromEntries(relabeledLimits(values, initial).map((name) => [name, words.errors.rangeUnit])),
     ...isChanged(values, initial, 'day', 'time') && checkTime(values),
     reason: !isEdited && words.errors.unchanged,
   };

@@ -45,6 +45,28 @@ function parseQuantity(text) {
 }
 
 /**
+ * Returns the limits of a range such as 5-10 as the texts of JSON numbers, or null.
+ *
+ * @type {(text: string) => string[] | null}
+ */
+function parseRange(text) {
+  const limits = /^([\d.,]+)\s*[-–]\s*([\d.,]+)$/.exec(text)?.slice(1).map(parseSigned);
+  return limits?.every(Boolean) ? limits.map(String) : null;
+}
+
+/**
+ * Returns the element `value[x]` for a number or a range, or null for a text. Without a unit, "1-2" can be a grade or a name.
+ *
+ * @type {(text: string, unit: any) => {valueQuantity?: any, valueRange?: any} | null}
+ */
+function measuredValue(text, unit) {
+  const number = parseQuantity(text);
+  if (number) return { valueQuantity: { ...number, ...unit } };
+  const [low, high] = (Object.keys(unit).length > 0 && parseRange(text)) || [];
+  return low ? { valueRange: { low: { value: exactNumber(low), ...unit }, high: { value: exactNumber(high), ...unit } } } : null;
+}
+
+/**
  * Checks the fields of one value. A malformed number is never stored as a text, which no range would be compared with.
  *
  * @type {(values: Values, suffix: string) => import('./forms.js').Errors}
@@ -53,6 +75,8 @@ export function checkValue(values, suffix) {
   const [value, unit] = [values[`value${suffix}`], values[`unit${suffix}`]];
   if (!value) return { [`value${suffix}`]: words.errors.required };
   if (parseSigned(COMPARATOR.exec(value)?.[2] ?? '')) return {};
+  const [low, high] = (unit && parseRange(value)) || [];
+  if (low) return { [`value${suffix}`]: Number(low) > Number(high) && words.errors.rangeOrder };
   return NUMERIC.test(value) ? { [`value${suffix}`]: words.errors.resultNumber } : { [`unit${suffix}`]: Boolean(unit) && words.errors.textWithUnit };
 }
 
@@ -91,7 +115,7 @@ export const collectionTime = ({ day, time }) => (day && time ? localDateTime(ne
  * @param {{code: any, unit?: string, isVitalSign?: boolean}} test the concept of the test, and its usual unit
  */
 export function result(values, { patient, user, now }, { code, unit: usual, isVitalSign }) {
-  const [number, unit] = [parseQuantity(values.value), unitElements(values.unit, usual)];
+  const unit = unitElements(values.unit, usual);
   return withoutEmpty({
     resourceType: 'Observation',
     status: values.status,
@@ -101,7 +125,7 @@ export function result(values, { patient, user, now }, { code, unit: usual, isVi
     effectiveDateTime: collectionTime(values),
     issued: localDateTime(now),
     performer: [user],
-    ...number ? { valueQuantity: { ...number, ...unit } } : { valueString: values.value },
+    ...measuredValue(values.value, unit) ?? { valueString: values.value },
     interpretation: flagElement(values.flag),
     note: values.comment && [{ text: values.comment }],
     referenceRange: rangeElement(values, unit),
@@ -114,8 +138,15 @@ function numberText(quantity) {
   return (places ? quantity.value.toFixed(places) : textOf(quantity?.value)).replace('.', SEPARATOR);
 }
 
+/** Returns whether a value is a range that the fields of the form can express. @type {(holder: any) => boolean} */
+const isPlainRange = ({ valueRange: { low, high } = {} }) => low?.value >= 0 && high?.value >= 0 && formatUnit(low) !== '' && formatUnit(low) === formatUnit(high);
+
+/** Returns the quantity that has the unit of a value. @type {(holder: any) => any} */
+const quantityOf = (holder) => (isPlainRange(holder) ? holder.valueRange.low : holder.valueQuantity);
+
 /** @type {(holder: any) => string} */
 function valueText(holder) {
+  if (isPlainRange(holder)) return `${numberText(holder.valueRange.low)}-${numberText(holder.valueRange.high)}`;
   const { type, value } = choice(holder, 'value') ?? {};
   if (type === 'Quantity') return textOf(value.comparator) + numberText(value);
   return (textOf(value) || formatChoice(holder, 'value')).trim();
@@ -126,8 +157,8 @@ function valueText(holder) {
  *
  * @type {(observation: any) => boolean}
  */
-export const hasPlainRange = ({ referenceRange, valueQuantity }) => many(referenceRange).length <= 1 && Object.entries(many(referenceRange)[0] ?? {})
-  .every(([name, limit]) => ['low', 'high'].includes(name) && !limit.comparator && ['', formatUnit(valueQuantity)].includes(formatUnit(limit)));
+export const hasPlainRange = (observation) => many(observation.referenceRange).length <= 1 && Object.entries(many(observation.referenceRange)[0] ?? {})
+  .every(([name, limit]) => ['low', 'high'].includes(name) && !limit.comparator && ['', formatUnit(quantityOf(observation))].includes(formatUnit(limit)));
 
 /**
  * Returns an Observation and its components, each with the suffix of the names of its fields.
@@ -154,7 +185,7 @@ export function resultValues(observation) {
   const range = hasPlainRange(observation) ? many(observation.referenceRange)[0] : undefined;
   return {
     ...Object.fromEntries(partsOf(observation).flatMap(({ holder, suffix }) => [
-      [`value${suffix}`, valueText(holder)], [`unit${suffix}`, textOf(holder.valueQuantity?.unit ?? holder.valueQuantity?.code).trim()]])),
+      [`value${suffix}`, valueText(holder)], [`unit${suffix}`, textOf(quantityOf(holder)?.unit ?? quantityOf(holder)?.code).trim()]])),
     low: numberText(range?.low),
     high: numberText(range?.high),
     day: time.length >= 10 ? time.slice(0, 10) : '',
@@ -164,6 +195,14 @@ export function resultValues(observation) {
 
 /** @type {(values: Values, initial: Values, ...names: string[]) => boolean} */
 export const isChanged = (values, initial, ...names) => names.some((name) => (values[name] ?? '') !== initial[name]);
+
+/**
+ * Returns the names of the limits that would keep their number under another unit, although the user has not confirmed that.
+ *
+ * @type {(values: Values, initial: Values) => string[]}
+ */
+export const relabeledLimits = (values, initial) => (isChanged(values, initial, 'unit') && !values.rangeFits
+  ? ['low', 'high'].filter((name) => values[name] && !isChanged(values, initial, name)) : []);
 
 /** @type {(quantity: any) => any} */
 const unitOf = (quantity) => withoutEmpty({ unit: quantity?.unit, system: quantity?.system, code: quantity?.code });
@@ -180,9 +219,11 @@ function correctedPart(holder, suffix, values, initial) {
   if (!isChanged(values, initial, `value${suffix}`, `unit${suffix}`)) return flagged;
   const hasNewUnit = isChanged(values, initial, `unit${suffix}`);
   const rest = without(flagged, hasNewUnit ? /^(value.+|dataAbsentReason|referenceRange)$/ : /^(value.+|dataAbsentReason)$/);
-  const number = isChanged(values, initial, `value${suffix}`) || !holder.valueQuantity ? parseQuantity(text) : without(holder.valueQuantity, /^(unit|system|code)$/);
-  if (!number) return { ...rest, ...holder.valueCodeableConcept ? { valueCodeableConcept: { text } } : { valueString: text } };
-  return { ...rest, valueQuantity: { ...withoutEmpty({ extension: holder.valueQuantity?.extension }), ...number, ...hasNewUnit ? unitElements(unit) : unitOf(holder.valueQuantity) } };
+  const nextUnit = hasNewUnit ? unitElements(unit) : unitOf(quantityOf(holder));
+  const value = isChanged(values, initial, `value${suffix}`) || !holder.valueQuantity
+    ? measuredValue(text, nextUnit) : { valueQuantity: { ...without(holder.valueQuantity, /^(unit|system|code)$/), ...nextUnit } };
+  if (!value) return { ...rest, ...holder.valueCodeableConcept ? { valueCodeableConcept: { text } } : { valueString: text } };
+  return { ...rest, ...value.valueRange ? value : { valueQuantity: { ...withoutEmpty({ extension: holder.valueQuantity?.extension }), ...value.valueQuantity } } };
 }
 
 /** @type {(component: any) => string} */
@@ -225,7 +266,7 @@ export function corrected(stored, values, context, origin) {
     issued: localDateTime(context.now),
     ...hasNewTime && { effectiveDateTime: collectionTime(values) },
     ...stored.component && { component: correctedComponents(many(stored.component), shown, values, initial) },
-    ...hasPlainRange(shown) && isChanged(values, initial, 'low', 'high', 'unit') && { referenceRange: rangeElement(values, unitOf(next.valueQuantity)) || undefined },
+    ...hasPlainRange(shown) && isChanged(values, initial, 'low', 'high', 'unit') && { referenceRange: rangeElement(values, unitOf(quantityOf(next))) || undefined },
   };
   const version = Object.fromEntries(Object.entries({ ...next, ...changes }).filter(([, value]) => value !== undefined));
   return withNote(version, words.notes.corrected(earlierResult(origin, hasNewTime), values.reason), context);

@@ -2,7 +2,7 @@
 
 import { el } from '../element.js';
 import { quiet } from '../parts.js';
-import { hasPlannedEnd, stoppedNow } from './dose.js';
+import { hasPastEnd, stoppedNow } from './dose.js';
 import { checkbox, input, radios } from './fields.js';
 import { contextOf } from './forms.js';
 import { notice, scopeSummary } from './notices.js';
@@ -48,11 +48,11 @@ export function endForm(entry, view) {
 }
 
 /**
- * A stop that is in doubt is confirmed by a new end. A planned end is replaced, because it would count as the time of the stop.
+ * Records the time of the stop, unless the medication has ended earlier. A stop that is in doubt is confirmed by a new end.
  *
  * @type {import('./versions.js').Update}
  */
-export const stop = (medicine, values, { now }) => (medicine.status === 'stopped' || hasPlannedEnd(medicine, now)
+export const stop = (medicine, values, { now }) => (medicine.status === 'stopped' || !hasPastEnd(medicine, now)
   ? stoppedNow(medicine, values.reason, now) : stopped(medicine, values));
 
 /** @type {(entry: Entry, view: View) => Promise<Form>} */

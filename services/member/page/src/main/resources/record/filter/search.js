@@ -1,5 +1,7 @@
 // Finds the items of a list that contain the words of a query.
 
+import { spellOutUmlauts } from '../format/spelling.js';
+
 /** @type {(text: string) => string} */
 const fold = (text) => text.normalize('NFKD').replace(/\p{M}/gu, '').toLowerCase().replaceAll('ß', 'ss');
 
@@ -15,7 +17,7 @@ export function createSearch(items, textOf) {
   return (query) => {
     const terms = fold(query).split(/\s+/).filter(Boolean);
     if (terms.length === 0) return items;
-    cache ??= items.map((item) => fold(textOf(item)));
+    cache ??= items.map((item) => textOf(item)).map((text) => fold(`${text}\n${spellOutUmlauts(text)}`));
     const texts = cache;
     return items.filter((_, index) => terms.every((term) => texts[index].includes(term)));
   };

@@ -5,7 +5,8 @@ import { labels } from '../chart/words.js';
 import { el } from '../element.js';
 import { name } from '../entry.js';
 import { button, failure } from '../parts.js';
-import { formatDate, formatDateTime } from '../format/time.js';
+import { recordedTime } from '../format/recorded-time.js';
+import { formatDate, formatDateTime, formatLocalDay } from '../format/time.js';
 import { ColumnPages } from './column-pages.js';
 import { TestRow } from './row.js';
 import { words } from './words.js';
@@ -36,7 +37,8 @@ export const needsUnassessedCaption = (rows) => rows.length > 1 && rows.length <
 
 /** @type {(column: Column, view: View) => HTMLElement} */
 function columnHeading({ date, cells }, view) {
-  const day = formatDate(date);
+  const { instant } = recordedTime(date);
+  const day = instant === undefined ? formatDate(date) : formatLocalDay(instant);
   const time = formatDateTime(date).replace(day, '').replace(/^[,\s]+/, '');
   return el('th', { scope: 'col' }, el('span', { class: 'day' }, day || labels.undated), ' ', time && el('span', { class: 'time' }, time),
     el('small', {}, sourceNames([...cells.values()].flat().flatMap(currentEntries), view)));

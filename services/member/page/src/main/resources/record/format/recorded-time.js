@@ -1,16 +1,13 @@
 // Splits a FHIR date of any precision into its day and, if it has one, its time.
 
 import { textOf } from './json.js';
-import { startOf } from './time.js';
+import { startOf, TIME_OF_DAY } from './time.js';
 
 /**
  * @typedef {object} RecordedTime
  * @property {string} day the recorded year, month or day, or an empty string if the date is missing or invalid
  * @property {number} [instant] milliseconds since the epoch, if the time of day is known
  */
-
-/** Many systems write midnight when they know only the day. */
-const TIME_OF_DAY = /T(?!00:00(:00(\.0+)?)?([Z+-]|$))/;
 
 /** @type {(date: import('./json.js').Json) => RecordedTime} */
 export function recordedTime(date) {

@@ -9,11 +9,14 @@ export const DAY_MILLIS = 86_400_000;
 
 const FHIR_DATE = /^(\d{4})(?:-(\d\d)(?:-(\d\d)(?:T(\d\d):(\d\d)(?::[\d.]+)?(Z|[+-]\d\d:\d\d)?)?)?)?$/;
 
+/** Many systems write midnight when they know only the day. */
+export const TIME_OF_DAY = /T(?!00:00(:00(\.0+)?)?([Z+-]|$))/;
+
 /** Creating a formatter takes as long as using it a thousand times. */
 const FORMATS = {
   month: new Intl.DateTimeFormat(language, { month: 'long', year: 'numeric', timeZone: 'UTC' }),
   day: new Intl.DateTimeFormat(language, { dateStyle: 'medium', timeZone: 'UTC' }),
-  clock: new Intl.DateTimeFormat(language, { dateStyle: 'medium', timeStyle: 'short', timeZone: 'UTC' }),
+  localDay: new Intl.DateTimeFormat(language, { dateStyle: 'medium' }),
   local: new Intl.DateTimeFormat(language, { dateStyle: 'medium', timeStyle: 'short' }),
 };
 
@@ -73,17 +76,22 @@ export function formatDate(text) {
 export const formatInstant = (millis) => (Number.isNaN(new Date(millis).getTime()) ? String(millis) : FORMATS.local.format(new Date(millis)));
 
 /**
- * Formats a date with its time of day, if it has one. The time is the reader's, so that times of different zones can be
- * compared. If that would change the day, the recorded time is shown with its offset instead.
+ * Formats a date with its time of day, if it has one. The time is always the reader's, so that the times of a list can be
+ * compared. A recorded midnight that would move to another day is shown as its day, because it often means only that day.
  *
  * @param {Json} text
  * @returns {string}
  */
 export function formatDateTime(text) {
-  const [, year, month, day, hour, minute, offset] = FHIR_DATE.exec(textOf(text)) ?? [];
+  const [, , , day, hour] = FHIR_DATE.exec(textOf(text)) ?? [];
   const instant = startOf(text);
-  if (!hour || Number.isNaN(instant)) return formatDate(text);
-  if (!offset || new Date(instant).getDate() === Number(day)) return formatInstant(instant);
-  const recorded = FORMATS.clock.format(new Date(`${year}-${month}-${day}T${hour}:${minute}Z`));
-  return `${recorded} UTC${offset.replace(/^(Z|[+-]00:00)$/, '')}`;
+  if (!hour || Number.isNaN(instant) || (!TIME_OF_DAY.test(text) && new Date(instant).getDate() !== Number(day))) return formatDate(text);
+  return formatInstant(instant);
 }
+
+/**
+ * Formats the day of an instant in the reader's time zone.
+ *
+ * @type {(millis: number) => string}
+ */
+export const formatLocalDay = (millis) => FORMATS.localDay.format(new Date(millis));

@@ -18,6 +18,9 @@ final class CourseLength {
     private static final Map<String, Double> DAYS =
             Map.of("s", 1.0 / 86_400, "min", 1.0 / 1440, "h", 1.0 / 24, "d", 1.0, "wk", 7.0, "mo", 31.0, "a", 366.0);
 
+    /** A single dose that has just been ordered is still to be given. */
+    private static final double SINGLE_DOSE_DAYS = 1;
+
     private CourseLength() {}
 
     /**
@@ -59,7 +62,7 @@ final class CourseLength {
         double count = number(firstPresent(repeat, "countMax", "count"));
         double periods = count / repeat.path("frequency").asDouble(1);
         return count == 1
-                ? 0
+                ? SINGLE_DOSE_DAYS
                 : periods
                         * number(firstPresent(repeat, "periodMax", "period"))
                         * DAYS.getOrDefault(text(repeat, "periodUnit"), OPEN_ENDED);

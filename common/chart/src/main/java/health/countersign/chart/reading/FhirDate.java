@@ -3,6 +3,7 @@ package health.countersign.chart.reading;
 import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.LocalDateTime;
+import java.time.LocalTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
@@ -97,8 +98,9 @@ record FhirDate(LocalDateTime recorded, ChronoUnit precision, Optional<ZoneOffse
     }
 
     /**
-     * Formats a date with its time of day, if it has one. The time is the reader's, so that times of different zones
-     * can be compared. If that would change the day, the recorded time is shown with its offset instead.
+     * Formats a date with its time of day, if it has one. The time is always the reader's, so that the times of a list
+     * can be compared. A recorded midnight that would move to another day is shown as its day, because many systems
+     * write midnight when they know only the day.
      */
     static String formatDateTime(String text, ZoneId zone) {
         return parse(text)
@@ -124,17 +126,22 @@ record FhirDate(LocalDateTime recorded, ChronoUnit precision, Optional<ZoneOffse
 
     private String formatTime(ZoneId zone) {
         ZonedDateTime local = start(zone).atZone(zone);
+        if (recorded.toLocalTime().equals(LocalTime.MIDNIGHT) && local.getDayOfMonth() != recorded.getDayOfMonth()) {
+            return formatDay();
+        }
         // When the clocks go back, two instants have one local time.
         boolean isAmbiguous =
                 zone.getRules().getValidOffsets(local.toLocalDateTime()).size() > 1;
-        if (offset.isEmpty() || (local.getDayOfMonth() == recorded.getDayOfMonth() && !isAmbiguous)) {
-            return local.format(LocaleFormats.current().minute());
-        }
-        return formatRecordedTime();
+        return local.format(LocaleFormats.current().minute())
+                + (isAmbiguous && offset.isPresent() ? formatOffset(local.getOffset()) : "");
     }
 
     private String formatRecordedTime() {
         return recorded.format(LocaleFormats.current().minute())
-                + offset.map(each -> " UTC" + each.getId().replace("Z", "")).orElse("");
+                + offset.map(FhirDate::formatOffset).orElse("");
+    }
+
+    private static String formatOffset(ZoneOffset offset) {
+        return " UTC" + offset.getId().replace("Z", "");
     }
 }

@@ -87,6 +87,7 @@ public enum Phrase {
     // Results
     NO_VALUE,
     NO_VALUE_BECAUSE,
+    BLOOD_PRESSURE,
     PANEL_OF_ONE,
     PANEL,
     OTHER_FOCUS,

@@ -23,6 +23,11 @@ enum RangePosition {
 
     /** Compares the value of an Observation or a component with ranges, which must all agree. */
     static RangePosition of(JsonNode result, List<JsonNode> ranges) {
+        if (has(result, "valueRange")) {
+            // A count such as 5 to 10 per field has a position only if both of its limits have that position.
+            RangePosition low = ofQuantity(result.at("/valueRange/low"), ranges);
+            return low == ofQuantity(result.at("/valueRange/high"), ranges) ? low : UNKNOWN;
+        }
         JsonNode quantity = quantityOf(result);
         if (!quantity.path("value").isNumber()) {
             // A number with a unit or an ambiguous separator is not parsed, and must not look as if it were in range.
@@ -30,6 +35,13 @@ enum RangePosition {
                             && RangeTextParser.startsWithNumber(text(result, "valueString"))
                     ? UNKNOWN
                     : NOT_COMPARED;
+        }
+        return ofQuantity(quantity, ranges);
+    }
+
+    private static RangePosition ofQuantity(JsonNode quantity, List<JsonNode> ranges) {
+        if (!quantity.path("value").isNumber()) {
+            return UNKNOWN;
         }
         List<RangePosition> positions = ranges.stream()
                 .map(range -> hasLimit(range) ? range : RangeTextParser.parseRange(text(range, "text"), quantity))

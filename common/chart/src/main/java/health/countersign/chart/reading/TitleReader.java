@@ -29,6 +29,9 @@ final class TitleReader {
     private static final Pattern DIGIT = Pattern.compile("\\d");
     private static final Pattern INNER_CAPITAL = Pattern.compile("(?<=.)[A-Z]");
 
+    /** The long common name of LOINC 85354-9, which describes the structure of the code and not the measurement. */
+    private static final String LOINC_BLOOD_PRESSURE = "Blood pressure panel with all children optional";
+
     private TitleReader() {}
 
     static String typeName(JsonNode resource) {
@@ -105,7 +108,11 @@ final class TitleReader {
         if (!DataTypeFormatter.isStated(concept)) {
             return "";
         }
-        return isBareCode(concept) ? typeName(resource) + " " + formatConcept(concept) : formatConcept(concept);
+        String name = formatConcept(concept);
+        if (name.equalsIgnoreCase(LOINC_BLOOD_PRESSURE)) {
+            return Phrase.BLOOD_PRESSURE.text();
+        }
+        return isBareCode(concept) ? typeName(resource) + " " + name : name;
     }
 
     static boolean isBareCode(JsonNode concept) {

@@ -143,6 +143,12 @@ class RecordPageTest {
     }
 
     @Test
+    void modulesFindTheChangesThatConcernASave() throws Exception {
+        assertThat(NodeJsModuleRunner.withVerifier(directory, "seen-record.mjs").run("seen-record.mjs", List.of()))
+                .contains("fail 0");
+    }
+
+    @Test
     void modulesDoTheDailyTasks() throws Exception {
         assertThat(NodeJsModuleRunner.withVerifier(directory, "tasks.mjs").run("tasks.mjs", List.of()))
                 .contains("fail 0");

@@ -11,6 +11,7 @@ import health.countersign.member.importgap.ImportGapFinder;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.LinkedCardFinder;
 import health.countersign.store.ledger.MissingContentTable;
+import health.countersign.store.ledger.RestrictedChangeTable;
 import health.countersign.store.proposal.ProposalTable;
 import health.countersign.store.proposal.StoredProposal;
 import java.util.ArrayList;
