@@ -79,10 +79,10 @@ class AmendedPageIT extends MemberApiTestBase {
             RecordPageDriver own = openPage(page, OWN, consortium.patientToken(OWN, "consenting"), "");
             own.tab("Sharing").getByText("Give an organization access").click();
             page.getByRole(AriaRole.COMBOBOX).selectOption(CLINIC);
-            page.getByLabel("Valid through").fill("2999-12-31");
+            page.getByLabel("Valid through").fill("2045-12-31");
             assertThat(Chromium.a11yViolations(page)).isEmpty();
             agree(page, "Give consent");
-            assertThat(page.locator("main")).containsText("Clinic may read this record until Dec 31, 2999.");
+            assertThat(page.locator("main")).containsText("Clinic may read this record until Dec 31, 2045.");
             assertThat(own.banner()).containsText("Read-only access by consent or in an emergency: Clinic");
             awaitEntries(CLINIC, card, "identity", "medical", "consent");
             RecordPageDriver reader = openPage(clinic, CLINIC, card);

@@ -115,7 +115,7 @@ class ClinicalEditingPageIT extends MemberApiTestBase {
         openTab("medications");
         add(
                 "Add medication",
-                Map.of("name", "Bisoprolol", "dose", "2,50", "end", "2999-01-31"),
+                Map.of("name", "Bisoprolol", "dose", "2,50", "end", "2045-01-31"),
                 Map.of("unit", "mg", "frequency", "daily", "route", "oral"));
         add(
                 "Add medication",
@@ -141,7 +141,7 @@ class ClinicalEditingPageIT extends MemberApiTestBase {
     }
 
     @Test
-    void stoppingAnotherOrganizationsOrderChangesOnlyItsStatus() throws Exception {
+    void stoppingAnotherOrganizationsOrderChangesOnlyItsStatusAndItsEnd() throws Exception {
         JsonObject change = JsonObject.of("reason", "a test", "entries", List.of(JsonObject.of("resource", order())));
         committed(CLINIC, post(CLINIC, changes(card), change).bodyAsJsonObject());
         String before = until(this::cardText, text -> text.contains("\"receipt\"") && text.contains("Warfarin"));
@@ -156,7 +156,10 @@ class ClinicalEditingPageIT extends MemberApiTestBase {
         JsonObject stamp =
                 stored.getJsonObject("meta").getJsonArray("extension").getJsonObject(0);
         JsonObject meta = JsonObject.of("extension", List.of(stamp), "tag", List.of(origin));
-        JsonObject expected = order().put("status", "stopped").put("meta", meta);
+        JsonObject end = stored.getJsonArray("extension").getJsonObject(0);
+        JsonObject expected =
+                order().put("status", "stopped").put("extension", List.of(end)).put("meta", meta);
+        assertThat(end.getString("url")).endsWith("effectiveDosePeriod");
         assertThat(stamp.getString("url")).isEqualTo(Stamp.URL);
         assertThat(cardText()).contains("\"resource\":" + expected.encode());
     }

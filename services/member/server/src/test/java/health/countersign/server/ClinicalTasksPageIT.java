@@ -104,7 +104,7 @@ class ClinicalTasksPageIT extends MemberApiTestBase {
 
         click("End allergy");
 
-        assertThat(dialog().getByRole(AriaRole.ALERT)).isVisible();
+        assertThat(dialog().locator(".change-review .alarm")).containsText("high risk");
         assertThat(field("reason")).hasValue("Outgrown");
         assertThat(summary()).contains("high risk").doesNotContain("Outgrown");
     }
@@ -153,8 +153,8 @@ class ClinicalTasksPageIT extends MemberApiTestBase {
         }
 
         dialog().locator("[type=submit]").click();
-        assertThat(dialog()).containsText("changed by someone else first");
-        assertThat(dialog()).containsText("close the form to see their decision");
+        assertThat(dialog().locator(".change-review")).containsText("Recorded by Clinic");
+        assertThat(dialog()).containsText("Someone else has changed this entry.");
         click("Close");
         assertThat(region("Current medications")).containsText("conflict settled by a clinician");
 

@@ -186,7 +186,7 @@ class RegistrationPageIT extends MemberApiTestBase {
         commit(HOST, card, stored.put("gender", "female"));
         save();
 
-        assertThat(dialog().locator(".outcome .alarm")).isVisible();
+        assertThat(dialog().locator(".change-review .alarm")).isVisible();
         assertThat(section(HOST, card, "identity").encode()).contains("female").doesNotContain("555-0101");
     }
 
