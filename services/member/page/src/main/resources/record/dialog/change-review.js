@@ -56,7 +56,7 @@ export class ChangeReview {
     if (this.element.hidden) return true;
     if (hasFailed) this.#failure = 'reported';
     this.#seen?.markSeen(entries.filter((entry) => !isReplacedBy(entry, writes)));
-    this.element.append(el('div', { class: stale.length > 0 ? 'alarm' : 'notice' },
+    this.element.append(el('div', stale.length > 0 ? { class: 'alarm', role: 'alert' } : { class: 'notice' },
       hasFailed && el('p', {}, words.meanwhile.unknown),
       entries.length > 0 && [el('p', {}, el('strong', {}, words.meanwhile.changed)), el('ul', {}, entries.map((entry) => this.#item(entry)))],
       el('p', {}, stale.length > 0 ? words.stale : words.meanwhile.saveAgain)));

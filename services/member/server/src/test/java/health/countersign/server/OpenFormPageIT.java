@@ -24,7 +24,7 @@ class OpenFormPageIT extends FormPageTestBase {
 
     private static final String HOSPITAL_B = "hospital-b";
 
-    static final List<Screen> SCREENS = List.of(new Screen(Chromium.WIDE, "de"), new Screen(Chromium.NARROW, "en"));
+    static final List<Screen> SCREENS = List.of(new Screen(Chromium.WIDE, "en"), new Screen(Chromium.NARROW, "de"));
 
     record Screen(int width, String language) {
 
