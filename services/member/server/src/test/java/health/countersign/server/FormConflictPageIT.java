@@ -77,7 +77,8 @@ class FormConflictPageIT extends FormPageTestBase {
 
         Locator review = page.locator(".change-review");
         assertThat(review).containsText("The record has changed since you saw it");
-        assertThat(review.locator(form.replacesAnEntry() ? ".alarm" : ".notice")).isVisible();
+        assertThat(review.locator(form.replacesAnEntry() ? ".alarm" : ".notice"))
+                .isVisible();
         assertThat(committedChanges()).isEqualTo(stored);
         checkPage();
 
@@ -162,21 +163,20 @@ class FormConflictPageIT extends FormPageTestBase {
     /** The allergy lets the service check medications without a notice. */
     private void prepareRecord(Form form) {
         write(HOST, allergy("Penicillin"));
-        List<JsonObject> entries =
-                switch (form) {
-                    case CHANGE_DOSE, STOP_MEDICATION, RETRACT_MEDICATION -> List.of(order("order"));
-                    case ADD_SEPARATION -> List.of(order("order"), order("other"));
-                    case SETTLE_LINE -> List.of(order("order"), order("other").put("status", "stopped"));
-                    case SETTLE_ENTRY -> List.of(disputedOrder());
-                    case RESOLVE_PROBLEM, RETRACT_PROBLEM ->
-                        List.of(json("{resourceType: 'Condition', id: 'gout', code: {text: 'Gout'}}"));
-                    case CORRECT_RESULT, WITHDRAW_RESULT -> List.of(glucose("glucose", "2026-03-01T08:00:00Z"));
-                    case DATE_DOCUMENT -> List.of(json("""
+        List<JsonObject> entries = switch (form) {
+            case CHANGE_DOSE, STOP_MEDICATION, RETRACT_MEDICATION -> List.of(order("order"));
+            case ADD_SEPARATION -> List.of(order("order"), order("other"));
+            case SETTLE_LINE -> List.of(order("order"), order("other").put("status", "stopped"));
+            case SETTLE_ENTRY -> List.of(disputedOrder());
+            case RESOLVE_PROBLEM, RETRACT_PROBLEM ->
+                List.of(json("{resourceType: 'Condition', id: 'gout', code: {text: 'Gout'}}"));
+            case CORRECT_RESULT, WITHDRAW_RESULT -> List.of(glucose("glucose", "2026-03-01T08:00:00Z"));
+            case DATE_DOCUMENT -> List.of(json("""
                             {resourceType: 'DocumentReference', id: 'letter', status: 'current',
                              type: {text: 'Referral'},
                              content: [{attachment: {contentType: 'text/html', data: 'QQ=='}}]}"""));
-                    default -> List.of();
-                };
+            default -> List.of();
+        };
         entries.forEach(entry -> write(entry.getString("id").equals("other") ? CLINIC : HOST, entry));
     }
 

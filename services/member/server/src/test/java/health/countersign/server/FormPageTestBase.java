@@ -70,7 +70,8 @@ abstract class FormPageTestBase extends MemberApiTestBase {
             } else if (field.length == 2) {
                 set(field(target, field[0]).first(), field[1]);
             } else {
-                Page.GetByRoleOptions name = new Page.GetByRoleOptions().setName(step).setExact(true);
+                Page.GetByRoleOptions name =
+                        new Page.GetByRoleOptions().setName(step).setExact(true);
                 target.getByRole(AriaRole.BUTTON, name)
                         .or(target.getByRole(AriaRole.MENUITEM, name))
                         .last()
