@@ -212,6 +212,13 @@ class BillingOfficePageIT extends X12PayerTestBase {
         page.getByLabel("Amount").fill("12,50");
         page.getByLabel("Receipt or check number").fill("R-1");
         checkAccessibility("payment");
+        page.keyboard().press("Escape");
+        assertThat(page.locator("dialog")).containsText("Your input has not been saved.");
+        String today = page.locator("[name=date]").inputValue();
+        page.locator("[name=date]").fill("0027-01-10");
+        click("Save");
+        assertThat(page.locator("[name=date]:invalid")).isFocused();
+        page.locator("[name=date]").fill(today);
         page.route(
                 "**/changes",
                 route -> {
