@@ -1,12 +1,12 @@
 // The dialogs that create and end Consents. They write through `/fhir`, because a patient's token cannot write to `/v1`.
 
-import { consentResource, consentsOf, hasEnded, isPatientsOwnDenial } from './consent-terms.js';
+import { consentResource, hasEnded, isPatientsOwnDenial } from './consent-terms.js';
+import { ChangeReview, ignoreSecondClick } from './dialog/change-review.js';
+import { noteOwnChange } from './dialog/seen-record.js';
 import { words as editingWords } from './editing/words.js';
 import { el } from './element.js';
 import { button, dialog } from './parts.js';
 import { mayWriteConsents } from './permissions.js';
-import { rereadRecord } from './record.js';
-import { Problem } from './server.js';
 import { words } from './words.js';
 
 /** @typedef {import('./view.js').View} View */
@@ -45,16 +45,6 @@ export const consentPatients = (record, accepts = () => true) => consentCards(re
   .flatMap((card) => record.of('Patient').filter((/** @type {Entry} */ patient) => patient.card === card.card).slice(0, 1));
 
 /**
- * Fails if a Consent has been written since the user's view was read. The form has described its effect without that Consent.
- *
- * @param {View} view
- */
-async function requireSameConsents({ server, record }) {
-  const seen = new Set([...record.of('Consent'), ...record.unconfirmed].map((/** @type {Entry} */ entry) => entry.version));
-  if (consentsOf(await rereadRecord(server, record)).some(({ version }) => !seen.has(version))) throw new Problem(412);
-}
-
-/**
  * Returns a function that creates a Consent. Sending the same terms again after a failure does not create a second one.
  *
  * @param {View} view
@@ -64,12 +54,10 @@ export function consentWriter(view) {
   const sent = new Map();
   return async (patient, terms) => {
     const key = JSON.stringify([patient.card, terms]);
-    if (!sent.has(key)) {
-      await requireSameConsents(view);
-      sent.set(key, { ...consentResource(await fhirId(patient), terms), id: crypto.randomUUID() });
-    }
+    if (!sent.has(key)) sent.set(key, { ...consentResource(await fhirId(patient), terms), id: crypto.randomUUID() });
     // A repeated POST would create another Consent if only its response was lost.
-    await view.server.ask(`/fhir/Consent/${sent.get(key).id}`, /** @type {object} */ ({ method: 'PUT', body: sent.get(key), headers: { prefer: 'wait=20' } }));
+    const { meta } = await view.server.ask(`/fhir/Consent/${sent.get(key).id}`, /** @type {object} */ ({ method: 'PUT', body: sent.get(key), headers: { prefer: 'wait=20' } }));
+    noteOwnChange(meta?.versionId);
   };
 }
 
@@ -93,14 +81,23 @@ function failureAlert(problem, wasUncertain) {
  */
 export function openConsentDialog(view, { title, content, confirm, send }) {
   const outcome = el('div', {});
-  const submit = el('button', { type: 'submit' }, confirm);
+  const changes = new ChangeReview(view);
+  const submit = el('button', { type: 'submit', onclick: ignoreSecondClick }, confirm);
   const report = (/** @type {string} */ text) => outcome.replaceChildren(el('p', { role: 'status' }, text));
   let [isSent, wasUncertain] = [false, false];
   const onsubmit = async (/** @type {Event} */ event) => {
     event.preventDefault();
     submit.disabled = true;
-    isSent = true;
     report(words.saving);
+    // After an attempt whose response was lost, the user's own Consent would look like someone else's.
+    if (!isSent) await changes.update();
+    if (!changes.confirm([{ card: '', resource: { resourceType: 'Consent' } }])) {
+      outcome.replaceChildren(...box.open ? [] : [el('p', { class: 'alarm', role: 'alert' }, editingWords.notSaved)]);
+      submit.disabled = false;
+      changes.element.focus();
+      return;
+    }
+    isSent = true;
     try {
       await send();
       report(words.saved);
@@ -111,11 +108,10 @@ export function openConsentDialog(view, { title, content, confirm, send }) {
       if (isPending) report(words.consentWaits);
       else outcome.replaceChildren(failureAlert(problem, wasUncertain));
       wasUncertain ||= isUncertain(problem);
-      if (!isPending && !box.open) document.body.appendChild(box).showModal();
     }
     outcome.scrollIntoView({ block: 'nearest' });
   };
-  const box = dialog(title, el('form', { onsubmit }, content, outcome, el('p', { class: 'buttons' }, submit, button(words.close, () => box.close()))));
+  const box = dialog(title, el('form', { onsubmit }, content, changes.element, outcome, el('p', { class: 'buttons' }, submit, button(words.close, () => box.close()))));
   box.addEventListener('close', () => { if (isSent) view.refresh(); });
 }
 
@@ -128,11 +124,12 @@ export function openConsentDialog(view, { title, content, confirm, send }) {
  */
 async function endConsent(entry, view) {
   const id = await fhirId(entry);
-  await view.server.ask(`/fhir/Consent/${id}?card=${entry.card}`, /** @type {object} */ ({
+  const { meta } = await view.server.ask(`/fhir/Consent/${id}?card=${entry.card}`, /** @type {object} */ ({
     method: 'PUT',
     body: { ...entry.resource, id, status: 'inactive' },
     headers: { 'if-match': `W/"${entry.version}"`, prefer: 'wait=20, handling=lenient' },
   }));
+  noteOwnChange(meta?.versionId);
 }
 
 /**

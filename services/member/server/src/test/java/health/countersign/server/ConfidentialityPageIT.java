@@ -394,7 +394,7 @@ class ConfidentialityPageIT extends SiteTestBase {
 
     private void assertSaveFails() {
         click("Save");
-        assertThat(dialog().locator(".outcome .alarm")).isVisible();
+        assertThat(dialog().locator(":is(.outcome, .change-review) .alarm")).isVisible();
     }
 
     private static String address(String organization, String token, String query) {

@@ -274,7 +274,7 @@ class StatusMessagesPageIT extends MemberApiTestBase {
         committed(HOST, commit(OTHER, card, exclusion(patient, CLINIC)));
 
         click("Yes, exclude it");
-        assertThat(dialog()).containsText("The change was not saved.The consents of this record have changed");
+        assertThat(dialog()).containsText("The record has changed since you saw it");
         assertThat(section(HOST, card, "consent")).hasSize(1);
         checkPage("stale");
         click("Close");
@@ -282,6 +282,8 @@ class StatusMessagesPageIT extends MemberApiTestBase {
         until(() -> !read(HOST, "/v1/cards/" + card).getJsonArray("parties").contains(CLINIC));
         click("End this exclusion");
         editConsentAsStaff("dateTime", "2026-01-02");
+        click("Yes, end it");
+        assertThat(dialog()).containsText("The record has changed since you saw it");
         click("Yes, end it");
         assertThat(dialog()).containsText("The consents of this record have changed");
 

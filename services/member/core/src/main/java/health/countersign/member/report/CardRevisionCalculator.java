@@ -11,6 +11,7 @@ import health.countersign.member.importgap.ImportGapFinder;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.LinkedCardFinder;
 import health.countersign.store.ledger.MissingContentTable;
+import health.countersign.store.ledger.RestrictedChangeTable;
 import health.countersign.store.proposal.ProposalTable;
 import health.countersign.store.proposal.StoredProposal;
 import java.util.ArrayList;
@@ -39,6 +40,11 @@ public record CardRevisionCalculator(LocalMember self, ResourceAccessPolicy acce
                         .filter(access::reports)
                         .forEach(missing ->
                                 parts.add("missing " + missing.change().hex()));
+        // The key of a restricted change arrives some time after the Consent that shares it, without a further change.
+        new RestrictedChangeTable(session)
+                .readable(card).stream()
+                        .filter(this::isVisible)
+                        .forEach(shared -> parts.add("restricted " + shared.hex()));
         new LinkedCardFinder(session)
                 .of(card).stream()
                         .filter(access::lists)
