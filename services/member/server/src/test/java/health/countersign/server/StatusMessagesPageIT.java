@@ -291,6 +291,8 @@ class StatusMessagesPageIT extends MemberApiTestBase {
         openAsPatient();
         click("End this exclusion");
         editConsentAsStaff("status", "inactive");
+        click("Yes, end it");
+        assertThat(dialog()).containsText("The record has changed since you saw it");
         confirm("Yes, end it");
         assertThat(countConsentChanges()).isEqualTo(3);
         assertThat(record.section("Sharing", "Sharing restrictions")).containsText("No organization is excluded.");
