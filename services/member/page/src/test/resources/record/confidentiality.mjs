@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { recordOf } from './chart-service.mjs';
+import { relabeled } from './confidentiality/control.js';
 import { guardianNames, holderNames, isOwnVersion, readerNames } from './confidentiality/readers.js';
 import { confidentiality, consentResource, guardianPermit, organizationPermit, withLevel } from './consent-terms.js';
 import { Consortium } from './consortium.js';
@@ -28,6 +29,11 @@ test('a level replaces every earlier label, and other security labels stay', () 
   assert.deepEqual(withLevel(document, undefined), { resourceType: 'DocumentReference', meta: { security: [sensitivity] }, securityLabel: [{ text: 'other' }] });
   assert.deepEqual(withLevel(withLevel({ resourceType: 'Condition' }, 'R'), undefined), { resourceType: 'Condition' });
   assert.equal(confidentiality(document), 'V');
+});
+
+test('a form raises the level of its decision, but never lowers it', () => {
+  const levelAfter = (resourceType, level) => confidentiality(relabeled(withLevel({ resourceType }, 'R'), (resource) => withLevel(resource, level)));
+  assert.deepEqual([levelAfter('MedicationRequest', undefined), levelAfter('DetectedIssue', undefined), levelAfter('DetectedIssue', 'V')], [undefined, 'R', 'V']);
 });
 
 test('each level names its own readers', async () => {

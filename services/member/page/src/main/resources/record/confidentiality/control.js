@@ -86,6 +86,17 @@ export function labelControl(view, versions) {
 }
 
 /**
+ * Applies the chosen level to one of a form's resources. The decision that accompanies a dose change names other entries,
+ * which keep their labels, so its level is never lowered.
+ *
+ * @type {(resource: any, apply: (resource: any) => any) => any}
+ */
+export function relabeled(resource, apply) {
+  const next = apply(resource);
+  return resource.resourceType === 'DetectedIssue' && isHigher(choiceOf({ resource }), choiceOf({ resource: next })) ? resource : next;
+}
+
+/**
  * Adds the control to a form for clinical entries. The chosen level applies to everything that the form writes.
  *
  * @type {(view: View, form: Form) => Form}
@@ -96,6 +107,6 @@ export function withLabelControl(view, form) {
   return {
     ...form,
     fields: [...form.fields, element],
-    writes: async (values, context) => (await form.writes(values, context)).map((write) => ({ ...write, resource: apply(write.resource) })),
+    writes: async (values, context) => (await form.writes(values, context)).map((write) => ({ ...write, resource: relabeled(write.resource, apply) })),
   };
 }
