@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { chartOf, recordOf } from './chart-service.mjs';
 import { hasNewWarning } from './clinical-warnings/drafts.js';
+import { consentResource, organizationPermit, withLevel } from './consent-terms.js';
 import { checkYear } from './dialog/plausible-dates.js';
 import { noteOwnChange, SeenRecord } from './dialog/seen-record.js';
 
@@ -35,6 +36,13 @@ test('a save is concerned with its own matter and with the banner, but not with 
   assert.deepEqual(unseen({ resourceType: 'PaymentReconciliation', id: 'new' }), []);
   seen.markSeen(seen.latest.entries);
   assert.deepEqual(unseen(medicine('MedicationRequest', 'new')), []);
+});
+
+test('a new permission for restricted entries concerns only a save with a label', async () => {
+  const seen = await seenBefore([{ ...consentResource('p', organizationPermit('b', { level: 'R' })), id: 'permit' }]);
+  await seen.update();
+  const unseen = (level) => seen.unseen([{ card: 'a', resource: withLevel({ resourceType: 'Condition', id: 'new' }, level) }]).map(({ id }) => id);
+  assert.deepEqual([unseen('R'), unseen(undefined)], [['permit'], []]);
 });
 
 test('a check that fails is not taken for an unchanged record', async () => {

@@ -1,5 +1,6 @@
 // Before a save, states to the service which revision of the record the user saw, and finds the changes that concern the save.
 
+import { confidentiality, permittedLevel } from '../consent-terms.js';
 import { hasChanged } from '../editing/live.js';
 import { entryName, versionName } from '../entries.js';
 import { many, textOf } from '../format/json.js';
@@ -43,6 +44,8 @@ function concerns(entry, writes) {
   if (entry.type === 'Patient') return !isLinkHolder(entry.resource);
   return isReplacedBy(entry, writes) || writes.some(({ resource }) => isSameMatter(entry, resource)
     || (isInBanner(entry) && ![...BILLING, 'Patient', 'Consent'].includes(resource.resourceType))
+    // The form has named the readers of a labeled entry, and a permission changes them.
+    || Boolean(entry.type === 'Consent' && permittedLevel(entry.resource) && confidentiality(resource))
     // A decision about a line names its entries by their cards and ids.
     || (resource.resourceType === 'DetectedIssue' && JSON.stringify(resource).includes(entryName(entry))));
 }
