@@ -1,6 +1,7 @@
 // The step of every save that shows what has changed in the record since the user saw it.
 
 import { sourceName } from '../attribution.js';
+import { consentTitle } from '../consent-title.js';
 import { words } from '../editing/words.js';
 import { el } from '../element.js';
 import { summarize } from '../entries.js';
@@ -66,7 +67,9 @@ export class ChangeReview {
   /** @param {import('../view.js').Entry} entry */
   #item(entry) {
     const view = /** @type {View} */ ({ ...this.#view, record: this.#seen?.latest });
-    return el('li', { 'data-severity': entry.reading.severity }, `${typeName(entry.resource)}: `, el('strong', {}, view.record.title(entry)), el('div', {}, summarize(entry.reading)),
+    const consent = consentTitle(entry, view.consortium);
+    const title = consent && entry.resource.status === 'inactive' ? `${consent} ${shared.ended}` : consent ?? view.record.title(entry);
+    return el('li', { 'data-severity': entry.reading.severity }, `${typeName(entry.resource)}: `, el('strong', {}, title), el('div', {}, summarize(entry.reading)),
       el('small', {}, shared.recordedBy(sourceName(entry, view)), view.record.unconfirmed.includes(entry) && ` · ${shared.waiting}`));
   }
 }

@@ -291,6 +291,8 @@ class StatusMessagesPageIT extends MemberApiTestBase {
         openAsPatient();
         click("End this exclusion");
         editConsentAsStaff("status", "inactive");
+        click("Yes, end it");
+        assertThat(page.locator(".change-review")).containsText("Exclusion of Clinic ended");
         confirm("Yes, end it");
         assertThat(countConsentChanges()).isEqualTo(3);
         assertThat(record.section("Sharing", "Sharing restrictions")).containsText("No organization is excluded.");
