@@ -2,6 +2,7 @@
 
 import { authorName } from '../attribution.js';
 import { withLevel } from '../consent-terms.js';
+import { words as editingWords } from '../editing/words.js';
 import { el } from '../element.js';
 import { distinct } from '../format/json.js';
 import { choiceOf, CHOICES, guardianNames, holderNames, isHigher, isOwnVersion, readerNames } from './readers.js';
@@ -103,10 +104,12 @@ export function relabeled(resource, apply) {
  */
 export function withLabelControl(view, form) {
   if (form.setsLabel) return form;
-  const { element, apply } = labelControl(view, form.entries ?? []);
+  const { element, isChanged, apply } = labelControl(view, form.entries ?? []);
+  const reworded = (/** @type {string | false} */ error) => (error === editingWords.errors.unchanged && isChanged() ? words.onlyLevel : error);
   return {
     ...form,
     fields: [...form.fields, element],
+    check: (values) => Object.fromEntries(Object.entries(form.check?.(values) ?? {}).map(([name, error]) => [name, reworded(error)])),
     writes: async (values, context) => (await form.writes(values, context)).map((write) => ({ ...write, resource: relabeled(write.resource, apply) })),
   };
 }
