@@ -146,7 +146,7 @@ export async function follow(place, view, change, { onPending = () => {}, untilD
 }
 
 /** Whether a failed request may have reached the service, and may have created the change. */
-const isUncertain = (problem) => problem.status === 0 || [500, 502, 504].includes(problem.status) || problem.code === 'idempotency-running';
+export const isUncertain = (problem) => problem.status === 0 || [500, 502, 504].includes(problem.status) || problem.code === 'idempotency-running';
 
 function notSaved(problem, isUnknown) {
   if (!(problem instanceof Problem)) console.error(problem);

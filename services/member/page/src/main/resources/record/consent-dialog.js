@@ -1,5 +1,6 @@
 // The dialogs that create and end Consents. They write through `/fhir`, because a patient's token cannot write to `/v1`.
 
+import { isUncertain } from './change.js';
 import { consentResource, hasEnded, isPatientsOwnDenial } from './consent-terms.js';
 import { ChangeReview, ignoreSecondClick } from './dialog/change-review.js';
 import { noteOwnChange } from './dialog/seen-record.js';
@@ -60,9 +61,6 @@ export function consentWriter(view) {
     noteOwnChange(meta?.versionId);
   };
 }
-
-/** Without a response from the service, the change may have been saved. @type {(problem: any) => boolean} */
-const isUncertain = (problem) => [0, 500, 502, 504].includes(problem.status);
 
 /** @type {(problem: any, wasUncertain: boolean) => HTMLElement} */
 function failureAlert(problem, wasUncertain) {

@@ -84,7 +84,6 @@ export function openEndDialog({ server, consortium, organization }, cards, patie
       submit.disabled = false;
       const cause = problem.detail ? el('p', { lang: 'en' }, problem.detail) : el('p', {}, problem.message);
       outcome.replaceChildren(el('div', { class: 'alarm', role: 'alert' }, el('p', {}, words.endUnconfirmed), cause));
-      if (!box.open) document.body.appendChild(box).showModal();
     }
   }
   const box = dialog(shared.emergencyEnd,
