@@ -2,6 +2,7 @@
 
 import { authorName } from '../attribution.js';
 import { withLevel } from '../consent-terms.js';
+import { words as editingWords } from '../editing/words.js';
 import { el } from '../element.js';
 import { distinct } from '../format/json.js';
 import { choiceOf, CHOICES, guardianNames, holderNames, isHigher, isOwnVersion, readerNames } from './readers.js';
@@ -86,16 +87,29 @@ export function labelControl(view, versions) {
 }
 
 /**
+ * Applies the chosen level to one of a form's resources. The decision that accompanies a dose change names other entries,
+ * which keep their labels, so its level is never lowered.
+ *
+ * @type {(resource: any, apply: (resource: any) => any) => any}
+ */
+export function relabeled(resource, apply) {
+  const next = apply(resource);
+  return resource.resourceType === 'DetectedIssue' && isHigher(choiceOf({ resource }), choiceOf({ resource: next })) ? resource : next;
+}
+
+/**
  * Adds the control to a form for clinical entries. The chosen level applies to everything that the form writes.
  *
  * @type {(view: View, form: Form) => Form}
  */
 export function withLabelControl(view, form) {
   if (form.setsLabel) return form;
-  const { element, apply } = labelControl(view, form.entries ?? []);
+  const { element, isChanged, apply } = labelControl(view, form.entries ?? []);
+  const reworded = (/** @type {string | false} */ error) => (error === editingWords.errors.unchanged && isChanged() ? words.onlyLevel : error);
   return {
     ...form,
     fields: [...form.fields, element],
-    writes: async (values, context) => (await form.writes(values, context)).map((write) => ({ ...write, resource: apply(write.resource) })),
+    check: (values) => Object.fromEntries(Object.entries(form.check?.(values) ?? {}).map(([name, error]) => [name, reworded(error)])),
+    writes: async (values, context) => (await form.writes(values, context)).map((write) => ({ ...write, resource: relabeled(write.resource, apply) })),
   };
 }
