@@ -6,6 +6,7 @@ import { relabeled } from './confidentiality/control.js';
 import { guardianNames, holderNames, isOwnVersion, readerNames } from './confidentiality/readers.js';
 import { confidentiality, consentResource, guardianPermit, organizationPermit, withLevel } from './consent-terms.js';
 import { Consortium } from './consortium.js';
+import { newVersions, stopped, withdrawn } from './editing/versions.js';
 import { hasEnded } from './emergency-end.js';
 import { asOneLine, hasWords } from './emergency-reason.js';
 
@@ -34,6 +35,16 @@ test('a level replaces every earlier label, and other security labels stay', () 
 test('a form raises the level of its decision, but never lowers it', () => {
   const levelAfter = (resourceType, level) => confidentiality(relabeled(withLevel({ resourceType }, 'R'), (resource) => withLevel(resource, level)));
   assert.deepEqual([levelAfter('MedicationRequest', undefined), levelAfter('DetectedIssue', undefined), levelAfter('DetectedIssue', 'V')], [undefined, 'R', 'V']);
+});
+
+test('a reason stays with the most restricted entry of a line', () => {
+  const [shared, restricted, very] = [undefined, 'R', 'V'].map((level) => ({ card: 'card', resource: withLevel({ resourceType: 'MedicationRequest' }, level) }));
+  const context = { stored: ({ resource }) => resource, user: { display: 'nurse' }, now: new Date() };
+  const haveReason = (...parameters) => newVersions(...parameters)({ reason: 'overdose' }, context).map((write) => JSON.stringify(write).includes('overdose'));
+  assert.deepEqual(haveReason([shared, restricted, very], stopped), [false, false, true]);
+  assert.deepEqual(haveReason([shared, restricted], withdrawn), [false, true]);
+  assert.deepEqual(haveReason([shared, shared], stopped), [true, true]);
+  assert.deepEqual(haveReason([shared], stopped, [shared, restricted]), [false]);
 });
 
 test('each level names its own readers', async () => {

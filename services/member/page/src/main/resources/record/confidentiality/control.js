@@ -27,6 +27,13 @@ function describeReaders(level, view) {
   return level === 'N' ? words.shared(readers) : [words.restricted(readers), guardians && words.guardians(guardians), words.claims].filter(Boolean).join(' ');
 }
 
+/** Says who reads the new versions of entries that keep their levels. @type {(levels: Choice[], view: View) => HTMLElement[]} */
+function describeUnchanged(levels, view) {
+  const readers = levels.includes('N') ? describeReaders('N', view) : '';
+  if (levels.length > 1) return [notice([words.differ, readers && `${words.levels.N}: ${readers}`].filter(Boolean).join(' '))];
+  return readers ? [el('p', { class: 'quiet' }, readers)] : [];
+}
+
 /**
  * Names those who have the entries and lose them. The current readers appear at once, and the former ones when the
  * service has listed them.
@@ -64,13 +71,13 @@ export function foreignNote(versions, view) {
  */
 export function labelControl(view, versions) {
   const foreign = foreignNote(versions, view);
-  if (foreign) return { element: foreign, isChanged: () => false, apply: (resource) => resource };
   const levels = distinct(versions.map(choiceOf));
+  if (foreign) return { element: el('div', {}, foreign, describeUnchanged(levels, view)), isChanged: () => false, apply: (resource) => resource };
   const initial = levels.length > 1 ? MIXED : levels[0] ?? 'N';
   const hint = el('div', { id: HINT_ID, class: 'confidentiality-hint', 'aria-live': 'polite' });
   /** @type {Promise<string[]> | undefined} */
   let holders;
-  const describe = (/** @type {Choice | typeof MIXED} */ level) => hint.replaceChildren(...level === MIXED ? [] : [
+  const describe = (/** @type {Choice | typeof MIXED} */ level) => hint.replaceChildren(...level === MIXED ? describeUnchanged(levels, view) : [
     el('p', { class: 'quiet' }, describeReaders(level, view)),
     receivedNotice(versions.filter((each) => isHigher(level, choiceOf(each))), level, view, () => holders ??= holderNames(versions, view)),
     ...versions.some((each) => isHigher(choiceOf(each), level)) ? [notice(words.lowered)] : [],

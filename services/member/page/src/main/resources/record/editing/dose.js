@@ -8,7 +8,7 @@ import { has } from '../record.js';
 import { decisionElements } from './decisions.js';
 import { decision, dosage, DOSE_UNITS, FREQUENCIES, localDateTime, medication, newEntry, ROUTES, withoutEmpty } from './resources.js';
 import { hasChangeableDose, isEditable, membersOf, scopeOf } from './tasks.js';
-import { stopped, UNCERTAINTY, without } from './versions.js';
+import { newVersions, stopped, UNCERTAINTY, without } from './versions.js';
 import { words } from './words.js';
 import { leavesConflict } from './writes.js';
 
@@ -244,8 +244,8 @@ function doseVersions(entry, view, values, context, product) {
   const base = baseOf(entry, view);
   const next = newEntry(base.card, successor(base, values, context, product));
   const others = scopeOf('dose', entry, view).entries.filter((each) => each !== base);
-  const reason = join(': ', [words.notes.doseChanged, values.reason]);
-  return [next, ...[base, ...others].map((each) => ({ card: each.card, resource: stoppedNow(context.stored(each), reason, context.now) }))];
+  const stop = newVersions([base, ...others], (medicine, { reason }, { now }) => stoppedNow(medicine, join(': ', [words.notes.doseChanged, reason]), now));
+  return [next, ...stop(values, context)];
 }
 
 /**

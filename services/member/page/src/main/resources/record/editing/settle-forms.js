@@ -59,7 +59,8 @@ export function settlementOf(entry, view) {
   const scope = scopeOf('stop', entry, view);
   const isOrder = (/** @type {Entry} */ { type }) => type === 'MedicationRequest';
   const orders = { entries: scope.entries.filter(isOrder), locked: scope.locked.filter(isOrder) };
-  const stop = newVersions(orders.entries, (order, { reason }, { now }) => stoppedNow(order, reason, now));
+  const revealed = line.positions.flatMap(({ members }) => members).map((member) => member.entry);
+  const stop = newVersions(orders.entries, (order, { reason }, { now }) => stoppedNow(order, reason, now), revealed);
   /** @type {Form['writes']} */
   function writes(values, context) {
     const chosen = line.positions[Number(values.position)];
@@ -70,7 +71,6 @@ export function settlementOf(entry, view) {
     // The decisions that the base has overruled would otherwise apply again.
     const implicated = [...many(decided.implicated), ...many(base.resource.implicated).filter(({ identifier }) => identifier?.value?.includes('/DetectedIssue/'))];
     // The id derives from the entries of all positions, and so reveals them too.
-    const revealed = line.positions.flatMap(({ members }) => members).map((member) => member.entry);
     const elements = { ...decided, ...implicated.length > 0 && { implicated }, ...labeledLike([...revealed, ...overruled, base]) };
     const resource = { ...decision(elements, values, about(patient, context)), id: base.id };
     return [{ card: base.card, resource }, ...values.stopOrders && isEnded(chosen) ? stop(values, context) : []];

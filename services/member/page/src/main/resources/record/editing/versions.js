@@ -1,6 +1,7 @@
 // Derives new versions of stored resources. Each function keeps all elements that it does not name.
 
 import { mistaken } from '../change.js';
+import { choiceOf, isHigher } from '../confidentiality/readers.js';
 import { HL7, isStated } from '../format/datatypes.js';
 import { join, many } from '../format/json.js';
 import { readResources } from '../readings.js';
@@ -8,6 +9,7 @@ import { parseExactly } from '../server.js';
 import { concept, localDateTime } from './resources.js';
 import { words } from './words.js';
 
+/** @typedef {import('../view.js').Entry} Entry */
 /** @typedef {import('./resources.js').Values} Values */
 /** @typedef {import('./resources.js').Context} Context */
 /** @typedef {(resource: any, values: Values, context: Context) => any} Update */
@@ -77,7 +79,7 @@ export const hasAbatement = (condition) => Object.keys(condition).some((key) => 
  * Returns the update that resolves a problem. It removes a stored end with which the service would still read the problem
  * as current, such as one in the future or before the onset.
  *
- * @type {(entry: import('../view.js').Entry, view: Pick<import('../view.js').View, 'server'>) => Promise<Update>}
+ * @type {(entry: Entry, view: Pick<import('../view.js').View, 'server'>) => Promise<Update>}
  */
 export async function resolutionOf({ resource }, { server }) {
   if (!hasAbatement(resource)) return resolved;
@@ -96,7 +98,7 @@ export const confirmed = (allergy, { comment }, context) => withNote(
   { ...decided(allergy), ...allergyStatus('active', 'confirmed') }, join(': ', [words.notes.confirmed(context.user.display), comment]), context);
 
 /** @type {Update} */
-export const withdrawn = (resource, { reason }, context) => withNote(mistaken(decided(resource)), `${words.notes.mistaken}: ${reason}`, context);
+export const withdrawn = (resource, { reason }, context) => withNote(mistaken(decided(resource)), join(': ', [words.notes.mistaken, reason]), context);
 
 /**
  * A refuted allergy also becomes inactive, because one that has a reaction would otherwise stay current.
@@ -106,7 +108,7 @@ export const withdrawn = (resource, { reason }, context) => withNote(mistaken(de
 export function ended(allergy, values, context) {
   if (values.outcome === 'mistaken') return withdrawn(allergy, values, context);
   const [status, text] = values.outcome === 'refuted' ? [allergyStatus('inactive', 'refuted'), words.notes.refuted] : [allergyStatus('resolved'), words.notes.resolved];
-  return withNote({ ...decided(allergy), ...status }, `${text}: ${values.reason}`, context);
+  return withNote({ ...decided(allergy), ...status }, join(': ', [text, values.reason]), context);
 }
 
 /**
@@ -120,8 +122,18 @@ export function dated(document, { written }) {
 }
 
 /**
+ * Returns a form's values for one of the entries that it concerns. A reason can reveal the most restricted of them, so the
+ * others do not get it.
+ *
+ * @type {(entry: Entry, concerned: Entry[], values: Values) => Values}
+ */
+const valuesFor = (entry, concerned, values) => (concerned.some((each) => isHigher(choiceOf(each), choiceOf(entry)))
+  ? { ...values, reason: '', comment: '' } : values);
+
+/**
  * Returns the function with which a form writes a new version of each of some entries.
  *
- * @type {(entries: import('../view.js').Entry[], update: Update) => (values: Values, context: Context) => import('./writes.js').Write[]}
+ * @type {(entries: Entry[], update: Update, concerned?: Entry[]) => (values: Values, context: Context) => import('./writes.js').Write[]}
  */
-export const newVersions = (entries, update) => (values, context) => entries.map((entry) => ({ card: entry.card, resource: update(context.stored(entry), values, context) }));
+export const newVersions = (entries, update, concerned = entries) => (values, context) => entries
+  .map((entry) => ({ card: entry.card, resource: update(context.stored(entry), valuesFor(entry, concerned, values), context) }));

@@ -53,7 +53,7 @@ const en = {
   notes: {
     confirmed: (/** @type {string} */ user) => `Confirmed by ${user}`,
     resolved: 'No longer applies', refuted: 'Refuted', mistaken: 'Entered in error', doseChanged: 'Dose changed',
-    corrected: (/** @type {string} */ earlier, /** @type {string} */ reason) => `Before the correction: ${earlier}. Reason: ${reason}`,
+    corrected: (/** @type {string} */ earlier, /** @type {string} */ reason) => `Before the correction: ${earlier}.${reason && ` Reason: ${reason}`}`,
   },
   fields: {
     substance: 'Substance', reaction: 'Reaction', severity: 'Severity', category: 'Category', criticality: 'Criticality',
@@ -184,7 +184,7 @@ const de = {
   notes: {
     confirmed: (user) => `Bestätigt von ${user}`,
     resolved: 'Besteht nicht mehr', refuted: 'Widerlegt', mistaken: 'Fehleingabe', doseChanged: 'Dosis geändert',
-    corrected: (earlier, reason) => `Vor der Korrektur: ${earlier}. Grund: ${reason}`,
+    corrected: (earlier, reason) => `Vor der Korrektur: ${earlier}.${reason && ` Grund: ${reason}`}`,
   },
   fields: {
     substance: 'Substanz', reaction: 'Reaktion', severity: 'Schweregrad', category: 'Kategorie', criticality: 'Kritikalität',
