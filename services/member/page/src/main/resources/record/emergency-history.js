@@ -1,7 +1,7 @@
 // Shows each emergency access to a record, with its reason, and lets the patient or a party end one that is active.
 
 import { endButton } from './consent-dialog.js';
-import { consentsOf, hasEnded, isEmergency, namedMembers } from './consent-terms.js';
+import { consentsOf, EMERGENCY_PURPOSE, hasEnded, isEmergency, namedMembers } from './consent-terms.js';
 import { el } from './element.js';
 import { openEndDialog } from './emergency-end.js';
 import { isSite } from './permissions.js';
@@ -72,9 +72,12 @@ function endOwnButton(organizations, { claims, consortium, isLimited, isPatient,
  */
 function describe({ organizations, since, until, active, reason, consent }, view) {
   const who = view.consortium.names(organizations);
+  const endOwn = active && endOwnButton(organizations, view);
+  // Only the request to end one's own access also takes the page out of its emergency.
+  const isDeclaredHere = view.server.purpose?.startsWith(EMERGENCY_PURPOSE);
   return [
     el('p', {}, words.emergencyOpened(who, since && formatInstant(since), reason), ' ', active ? until && words.emergencyRuns(formatDateTime(until)) : words.emergencyOver),
-    (consent && endButton(consent, view, words.emergencyStop, words.emergencyStopAsk(who))) || (active && endOwnButton(organizations, view)),
+    (isDeclaredHere && endOwn) || (consent && endButton(consent, view, words.emergencyStop, words.emergencyStopAsk(who))) || endOwn,
   ];
 }
 

@@ -296,6 +296,18 @@ class ConfidentialityPageIT extends SiteTestBase {
     }
 
     @Test
+    void partyThatEndsItsAccessInTheBannerLeavesTheEmergency() {
+        open(HOST, host);
+        record.awaitLoaded();
+        click("Emergency");
+        page.getByLabel("Reason for emergency access").fill(REASON);
+        click("Continue");
+        click("End this access");
+        confirmEnd();
+        assertThat(bar()).hasCount(0);
+    }
+
+    @Test
     void lostRequestIsNotRepeatedAndAColleagueCanEndTheAccessFirst() {
         open(CLINIC, consortium.token(CLINIC), "");
         loseNextResponse("**/emergency");
