@@ -111,7 +111,7 @@ export function providerOf(account, record) {
   const npi = many(target?.resource?.identifier).find(({ system }) => system === NPI)?.value;
   return {
     key: textOf(reference?.identifier?.value ?? npi ?? reference?.reference ?? reference?.display ?? claim?.author),
-    name: target && !reference.display ? record.title(target) : formatReference({ ...reference, reference: undefined }) || account.provider,
+    name: target && !reference.display ? record.title(target) : (!reference?.display && account.provider) || formatReference({ ...reference, reference: undefined }),
     resource: target?.resource,
   };
 }

@@ -1,5 +1,6 @@
 package health.countersign.claims.account;
 
+import health.countersign.claims.patient.ProviderNameReader;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.DecimalNode;
@@ -32,7 +33,7 @@ import java.util.stream.Stream;
  * @param isUncertain tests whether the amounts of a claim could be wrong
  */
 record AccountRenderer(
-        PatientClaims claims, BiPredicate<JsonNode, ClaimSummary> isUncertain, AuthorizationFlags flags) {
+        PatientClaims claims, BiPredicate<JsonNode, ClaimSummary> isUncertain, AuthorizationFlags flags, ProviderNameReader providers) {
     /** Returns the accounts with their claims, debtors and postings. Each is rendered only when it is consumed. */
     Stream<ObjectNode> accounts() {
         Map<String, JsonNode> resources = new HashMap<>();
@@ -41,14 +42,13 @@ record AccountRenderer(
     }
 
     private ObjectNode render(Account account, Map<String, JsonNode> resources) {
-        JsonNode provider = resources.get(account.id()).path("provider");
+        JsonNode first = resources.get(account.id());
         ObjectNode node = JsonNodeFactory.instance
                 .objectNode()
                 .put("id", account.id())
                 .put(
                         "provider",
-                        provider.path("display")
-                                .asText(provider.at("/identifier/value").asText()))
+                        providers.of(claims.entry(first), first))
                 .put("currency", account.currency())
                 .put(
                         "incomplete",

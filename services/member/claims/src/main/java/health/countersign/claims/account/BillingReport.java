@@ -113,7 +113,7 @@ public record BillingReport(LocalMember self, ResourceAccessPolicy access, Local
      */
     public Stream<ObjectNode> accounts(CardId card) {
         PatientClaims claims = PatientClaims.forReports(self, access, card);
-        return new AccountRenderer(claims, uncertainty(claims), flags(claims))
+        return new AccountRenderer(claims, uncertainty(claims), flags(claims), providerNames())
                 .accounts()
                 .map(new AccountSourceRenderer(access.session(), claims)::addTo);
     }
@@ -155,7 +155,7 @@ public record BillingReport(LocalMember self, ResourceAccessPolicy access, Local
                                 .put("account", account)
                                 .put("payer", payerName(claim, member))
                                 .put("payerMember", member)
-                                .put("provider", new ProviderNameReader(access).of(card, claim));
+                                .put("provider", providerNames().of(entry, claim));
                         Stream.of(ReceivableList.values())
                                 .filter(each -> each.isNamedInRows() && each.includes(summary, isPastDue))
                                 .map(ReceivableList::wire)
@@ -165,6 +165,10 @@ public record BillingReport(LocalMember self, ResourceAccessPolicy access, Local
                     });
         }
         return rows;
+    }
+
+    private ProviderNameReader providerNames() {
+        return new ProviderNameReader(self.epoch(), access);
     }
 
     private static void addHistory(ObjectNode row, ClaimSummary claim, AuthorizationFlags flags) {

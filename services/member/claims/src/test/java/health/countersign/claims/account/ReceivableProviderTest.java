@@ -1,5 +1,6 @@
 package health.countersign.claims.account;
 
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -28,9 +29,17 @@ class ReceivableProviderTest extends BillingTestBase {
         commit(OFFICE, bill("c4", INSURER, "'provider':{'identifier':{'value':'1234567893'}}"));
         commit(OFFICE, bill("c5", INSURER, "'provider':{'reference':'Organization/unknown'}"));
 
+        writeProfile(OFFICE, accepted(A, "npi", "1457390016"));
+        commit(OFFICE, bill("c6", INSURER, "'provider':{'identifier':{'value':'1457390016'}}"));
+
         List<ObjectNode> rows = query(OFFICE, report -> report.receivables(card, ReceivableList.ALL, 30));
         assertThat(rows)
                 .map(row -> row.path("provider").asText())
-                .containsExactly("Lakeside", "Stored Practice", "Ken Ito", "1234567893", "");
+                .containsExactly("Lakeside", "Stored Practice", "Ken Ito", "1234567893", "", "Hospital A");
+        assertThat(accountsOf(OFFICE).findValuesAsText("provider")).contains("Stored Practice", "Hospital A");
+    }
+
+    private ArrayNode accountsOf(String organization) {
+        return query(organization, report -> accountsOf(report, card));
     }
 }
