@@ -146,13 +146,16 @@ export async function follow(place, view, change, { onPending = () => {}, untilD
 }
 
 /** Whether a failed request may have reached the service, and may have created the change. */
-const isUncertain = (problem) => problem.status === 0 || [500, 502, 504].includes(problem.status) || problem.code === 'idempotency-running';
+export const isUncertain = (problem) => problem.status === 0 || [500, 502, 504].includes(problem.status) || problem.code === 'idempotency-running';
 
 function notSaved(problem, isUnknown) {
   if (!(problem instanceof Problem)) console.error(problem);
   const cause = problem.detail ? el('p', { lang: 'en' }, problem.detail) : el('p', {}, problem instanceof Problem ? problem.message : words.failed.other);
   return alarm(el('p', {}, isUnknown ? editingWords.unknownOutcome : editingWords.notSaved), cause);
 }
+
+/** Describes a failed write that has no form of its own, and that is safe to repeat. */
+export const writeFailure = (problem) => notSaved(problem, isUncertain(problem));
 
 /** Returns the trimmed values of a form by name, or null after it has pointed out an invalid one. */
 function validValues(form, check) {

@@ -3,6 +3,7 @@
 import { consentCards, consentPatients, consentWriter, endButton, mayManageConsents, memberSelect, openConsentDialog, selectableMembers } from './consent-dialog.js';
 import { consentsOf, excludedMembers, hasEnded, isEmergency, isOptOut, isRestrictedEntryPermit, namedMembers, organizationPermit } from './consent-terms.js';
 import { consentTitle } from './consent-title.js';
+import { PLANNED_DATE } from './dialog/plausible-dates.js';
 import { el } from './element.js';
 import { name, source } from './entry.js';
 import { button, list, part, quiet } from './parts.js';
@@ -27,7 +28,7 @@ function give(view, others) {
   const reads = el('p', { class: 'quiet', 'aria-live': 'polite' });
   const sections = (id) => Object.keys(words.sections).filter((each) => consortium.reads(id, each)).map((each) => words.sections[each]).join(', ');
   const who = memberSelect(others, () => { reads.textContent = who.value && words.consentReads(consortium.name(who.value), sections(who.value)); });
-  const last = el('input', { type: 'date', min: new Date().toISOString().slice(0, 10), max: '9999-12-31' });
+  const last = el('input', { ...PLANNED_DATE, min: new Date().toISOString().slice(0, 10) });
   const write = consentWriter(view);
   openConsentDialog(view, {
     title: words.consentGive,

@@ -1,6 +1,6 @@
 // Sends the decision whether two cards are one person, and offers it for people who were found.
 
-import { follow } from './change.js';
+import { follow, isUncertain, writeFailure } from './change.js';
 import { el } from './element.js';
 import { button, failure } from './parts.js';
 import { words } from './words.js';
@@ -13,10 +13,6 @@ import { words } from './words.js';
  * @return 'committed', 'waiting' or 'failed'
  */
 export async function decide({ server, consortium }, cards, decision, place, consent) {
-  const fail = (...why) => {
-    place.replaceChildren(el('div', { class: 'alarm', role: 'alert' }, el('p', {}, words.decisionFailed), why));
-    return 'failed';
-  };
   place.replaceChildren(el('p', { role: 'status' }, words.saving));
   try {
     const { changes } = await server.ask('/v1/possible-duplicates/decisions', { method: 'POST', body: { cards, decision, consent } });
@@ -31,7 +27,9 @@ export async function decide({ server, consortium }, cards, decision, place, con
     }
     return outcomes.includes('pending') ? 'waiting' : 'committed';
   } catch (problem) {
-    return fail(problem.detail ? el('p', { lang: 'en' }, problem.detail) : el('p', {}, problem.message));
+    const cause = problem.detail ? el('p', { lang: 'en' }, problem.detail) : el('p', {}, problem.message);
+    place.replaceChildren(isUncertain(problem) ? writeFailure(problem) : el('div', { class: 'alarm', role: 'alert' }, el('p', {}, words.decisionFailed), cause));
+    return 'failed';
   }
 }
 

@@ -1,13 +1,13 @@
 // What waits for whom, and what was not accepted, with its content and the reasons.
 
 import { authorName } from './attribution.js';
-import { reasons } from './change.js';
+import { reasons, writeFailure } from './change.js';
 import { answerRefusal } from './edit.js';
 import { consentTitle } from './consent-title.js';
 import { el } from './element.js';
 import { completeReading, summarize } from './entries.js';
 import { erasureOf } from './history.js';
-import { button, failure, later, list, part } from './parts.js';
+import { button, later, list, part } from './parts.js';
 import { mayCorrect } from './permissions.js';
 import { formatDate, formatInstant } from './format/time.js';
 import { typeName } from './format/type-name.js';
@@ -26,7 +26,7 @@ function withdraw(change, view) {
       await view.server.ask(`/v1/proposals/${change}`, { method: 'DELETE' });
       place.replaceChildren(el('span', { role: 'status' }, words.withdrawn));
     } catch (problem) {
-      place.append(failure(problem));
+      place.append(writeFailure(problem));
     }
   }));
   return place;

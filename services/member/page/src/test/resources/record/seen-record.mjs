@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { chartOf, recordOf } from './chart-service.mjs';
 import { hasNewWarning } from './clinical-warnings/drafts.js';
-import { checkYear } from './dialog/plausible-dates.js';
+import { checkDate, checkYear } from './dialog/plausible-dates.js';
 import { noteOwnChange, SeenRecord } from './dialog/seen-record.js';
 
 const cardsWith = (resources) => [{
@@ -50,4 +50,12 @@ test('a reason covers only the warnings that the user has seen', () => {
 test('a year is plausible from 1900 until 20 years from now', () => {
   const dates = ['0027-01-10', '1080', '1900-01-01', '2047-12-31T08:00', '2072-01-10', '20270-01-10', ''];
   assert.deepEqual(dates.filter((date) => !checkYear(date, new Date(2027, 0, 10).getTime())), ['1900-01-01', '2047-12-31T08:00', '']);
+});
+
+test('only a planned date may be in the future, and a payment is at most ten years old', () => {
+  const dates = ['1927-01-10', '2016-12-31', '2017-01-01', '2027-01-10T23:59', '2027-01-11', '2037-01-10', ''];
+  const refused = (kind) => dates.filter((date) => checkDate(date, kind, new Date(2027, 0, 10).getTime()));
+  assert.deepEqual(refused('planned'), []);
+  assert.deepEqual(refused(undefined), ['2027-01-11', '2037-01-10']);
+  assert.deepEqual(refused('money'), ['1927-01-10', '2016-12-31', '2027-01-11', '2037-01-10']);
 });

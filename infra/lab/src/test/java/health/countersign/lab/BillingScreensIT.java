@@ -1,16 +1,22 @@
 package health.countersign.lab;
 
+import static health.countersign.processes.Eventually.until;
+import static health.countersign.platform.http.JsonTemplates.objects;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static health.countersign.processes.Eventually.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import health.countersign.app.consortium.LocalTokenScopes;
 import health.countersign.platform.http.Chromium;
 import health.countersign.processes.LongRunning;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.LocalDate;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** Tests in a browser that billers, insurers and patients can read what has happened to a claim. */
@@ -146,14 +152,66 @@ class BillingScreensIT extends BillingFormTestBase {
         }
     }
 
-    /** Checks a screen in German and then in English, and saves a screenshot at each width. */
-    private void inspect(String name, String selector, Runnable show) throws IOException {
-        page.locator("main h1, main h2").first().waitFor();
+    @Test
+    void paymentDateIsNeitherInTheFutureNorDecadesAgo() throws IOException {
+        register("DATE");
+        openAs(INSURER, bill("DATE", ""));
+        act("Decide claim");
+        enter("paid-0", "100");
+        assertDatesAreRefused();
+        openAs(BILLING, billingTab());
+        act("Record payment or refund");
+        enter("amount", "12");
+        assertDatesAreRefused();
+    }
+
+    private void assertDatesAreRefused() {
+        Locator date = page.locator("dialog [name=date]");
+        String tomorrow = LocalDate.parse(date.inputValue()).plusDays(1).toString();
+        Map.of(tomorrow, "This day is in the future.", "1927-01-10", "The year 1927 is not plausible. Check the date.")
+                .forEach((value, message) -> {
+                    date.fill(value);
+                    submitForm();
+                    assertThat(date.evaluate("control => control.validationMessage")).isEqualTo(message);
+                });
+    }
+
+    @Test
+    void noticesOfADecisionAreAccessibleInBothLanguages() throws IOException {
         for (String language : List.of("de", "en")) {
-            page.evaluate("language => localStorage.setItem('countersign.language', language)", language);
-            page.reload();
-            show.run();
-            page.locator(selector).first().waitFor();
+            String number = "NOTICE-" + language.toUpperCase(Locale.ROOT);
+            register(number);
+            String claim = bill(number, "");
+            Page late = fillDecision(claim, language);
+            fillDecision(claim, language);
+            page.route("**/changes", route -> {
+                route.fetch();
+                route.abort();
+            });
+            submitForm();
+            page.locator("dialog .alarm").waitFor();
+            checkBothWidths("lost", language);
+            until(() -> !objects(get(INSURER, "/v1/cards/" + card + "/accounts").json(), "/accounts/0/claims/0/sources").isEmpty());
+            page = late;
+            submitForm();
+            page.locator("dialog :is(.alarm, .change-review .notice)").first().waitFor();
+            checkBothWidths("conflict", language);
+        }
+        open(INSURER, "claims");
+        inspect("all-claims", "tbody tr", () -> page.locator(".filter select").selectOption("all"));
+    }
+
+    private Page fillDecision(String claim, String language) {
+        openAs(INSURER, claim);
+        page.locator(".claim-page").waitFor();
+        page.evaluate("language => localStorage.setItem('countersign.language', language)", language);
+        page.reload();
+        page.locator(".claim-page .buttons button").last().click();
+        enter("paid-0", "100", "check", "CHK-9");
+        return page;
+    }
+
+    private void checkBothWidths(String name, String language) throws IOException {
             for (int width : List.of(Chromium.NARROW, Chromium.WIDE)) {
                 page.setViewportSize(width, width == Chromium.NARROW ? 1700 : 1100);
                 page.screenshot(new Page.ScreenshotOptions()
@@ -164,6 +222,17 @@ class BillingScreensIT extends BillingFormTestBase {
                         .as(name)
                         .isEqualTo(width);
             }
+    }
+
+    /** Checks a screen in German and then in English, and saves a screenshot at each width. */
+    private void inspect(String name, String selector, Runnable show) throws IOException {
+        page.locator("main h1, main h2").first().waitFor();
+        for (String language : List.of("de", "en")) {
+            page.evaluate("language => localStorage.setItem('countersign.language', language)", language);
+            page.reload();
+            show.run();
+            page.locator(selector).first().waitFor();
+            checkBothWidths(name, language);
         }
         assertThat(chromium.errors()).isEmpty();
     }

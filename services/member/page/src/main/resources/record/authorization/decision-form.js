@@ -2,6 +2,7 @@
 
 import { choice, field } from '../billing/fields.js';
 import { changeDialog, submission } from '../change.js';
+import { PLANNED_DATE } from '../dialog/plausible-dates.js';
 import { labeledControl, row } from '../editing/fields.js';
 import { patientLine } from '../editing/forms.js';
 import { localDateTime } from '../editing/resources.js';
@@ -32,7 +33,7 @@ function actionFields(item, action) {
   const reason = choice(words.reason, `item-${item.sequence}-reason`, [['', ''], ...reasons], '', { required: true });
   const initial = currentValues(item);
   const inputs = /** @type {const} */ (['code', 'units', 'start', 'end']).map((name) => field(words.serviceFields[name], `item-${item.sequence}-${name}`, initial[name],
-    { required: initial[name] !== '', ...['start', 'end'].includes(name) && { type: 'date', max: '9999-12-31' } }));
+    { required: initial[name] !== '', ...['start', 'end'].includes(name) && PLANNED_DATE }));
   return action === 'modify' ? [reason, el('div', { class: 'fields' }, inputs)] : [reason];
 }
 

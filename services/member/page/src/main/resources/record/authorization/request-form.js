@@ -6,6 +6,7 @@ import { choice, field, reasonBox } from '../billing/fields.js';
 import { RowList } from '../billing/row-list.js';
 import { words as billingWords } from '../billing/words.js';
 import { changeDialog } from '../change.js';
+import { PLANNED_DATE } from '../dialog/plausible-dates.js';
 import { labeledControl, row } from '../editing/fields.js';
 import { patientLine } from '../editing/forms.js';
 import { localDateTime } from '../editing/resources.js';
@@ -26,7 +27,6 @@ import { words } from './words.js';
 
 const MAX_NOTE_LENGTH = 20_000;
 const MAX_FILES = 20;
-const DATE = { type: 'date', max: '9999-12-31' };
 
 /** All attempts of one form have the same id, so that not even an edited retry can add a second request. */
 const newIdentity = () => ({ id: crypto.randomUUID(), created: localDateTime(new Date()) });
@@ -50,7 +50,7 @@ function serviceFields(service, isAdded) {
   return [
     input('code'), input('description', { required: false, maxlength: 100 }), input('modifiers', { required: false }),
     choice(words.serviceFields.category, `line-${service.key}-category`, categories.map((code) => [code, lookup(words.categories, code) ?? code]), service.category),
-    input('units', { inputmode: 'decimal' }), input('start', DATE), input('end', { ...DATE, required: false }), input('place', { inputmode: 'numeric' }),
+    input('units', { inputmode: 'decimal' }), input('start', PLANNED_DATE), input('end', { ...PLANNED_DATE, required: false }), input('place', { inputmode: 'numeric' }),
   ];
 }
 

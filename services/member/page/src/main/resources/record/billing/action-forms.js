@@ -1,6 +1,7 @@
 // The forms that record or cancel a patient's payment, a write-off and an appeal.
 
 import { changeDialog, newVersion, submission } from '../change.js';
+import { MONEY_DATE } from '../dialog/plausible-dates.js';
 import { row } from '../editing/fields.js';
 import { patientLine } from '../editing/forms.js';
 import { localDateTime, today } from '../editing/resources.js';
@@ -31,7 +32,7 @@ const MAX_NOTE_LENGTH = 500;
 /** @type {(value: string) => HTMLElement} */
 const amountField = (value) => field(words.amount, 'amount', value, { inputmode: 'decimal', required: true });
 
-const dateField = () => field(words.date, 'date', today(), { type: 'date', max: today(), required: true });
+const dateField = () => field(words.date, 'date', today(), { ...MONEY_DATE, required: true });
 
 /** @type {(label: string, required: boolean) => HTMLElement[]} */
 const noteField = (label, required) => [field(label, 'note', '', { maxlength: MAX_NOTE_LENGTH, required }), el('small', {}, words.noteReaders)];

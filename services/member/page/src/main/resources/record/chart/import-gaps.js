@@ -1,7 +1,8 @@
 // The notice that this organization imported clinical entries for the patient, and that they were not stored.
 
+import { writeFailure } from '../change.js';
 import { el } from '../element.js';
-import { button, dialog, failure, quiet } from '../parts.js';
+import { button, dialog, quiet } from '../parts.js';
 import { mayCorrect } from '../permissions.js';
 import { group } from '../record.js';
 import { words } from '../words.js';
@@ -25,7 +26,7 @@ function confirmDismissal(view, flags) {
       box.close();
       await view.refresh();
     } catch (problem) {
-      status.replaceChildren(failure(problem));
+      status.replaceChildren(writeFailure(problem));
     }
   };
   const box = dialog(words.dismissGaps, quiet(words.confirmDismissGaps), status,

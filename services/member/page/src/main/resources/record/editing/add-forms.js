@@ -1,5 +1,6 @@
 // The forms that add an allergy, a problem, a medication or vital signs.
 
+import { PAST_DATE, PLANNED_DATE } from '../dialog/plausible-dates.js';
 import { termField } from '../terms/field.js';
 import { checkbox, decimal, input, row, select, textArea } from './fields.js';
 import { allergyLine } from './notices.js';
@@ -54,7 +55,7 @@ export function problemForm(view, patient) {
   return addForm('problem', patient, (values, context) => fhir.problem(values, context, term.concept()), {
     fields: [
       term.element,
-      row(select('verification', ['', 'confirmed', 'provisional', 'differential'], REQUIRED), input('onset', { type: 'date', max: fhir.today() })),
+      row(select('verification', ['', 'confirmed', 'provisional', 'differential'], REQUIRED), input('onset', PAST_DATE)),
       textArea('comment'),
     ],
   });
@@ -76,7 +77,7 @@ export function medicationForm(view, patient) {
       row(decimal('dose', REQUIRED), select('unit', ['', ...Object.keys(fhir.DOSE_UNITS)], REQUIRED)),
       row(select('frequency', ['', ...Object.keys(fhir.FREQUENCIES)], REQUIRED), select('route', ['', ...Object.keys(fhir.ROUTES)])),
       checkbox('asNeeded'),
-      row(input('start', { type: 'date' }), input('end', { type: 'date', max: '9999-12-31' })),
+      row(input('start', PLANNED_DATE), input('end', PLANNED_DATE)),
       select('source', ['ordered', 'reported']),
       textArea('instructions'),
     ],

@@ -1,11 +1,12 @@
 // The forms that add a note, upload a file and date a document.
 
+import { PAST_DATE } from '../dialog/plausible-dates.js';
 import { quiet } from '../parts.js';
 import { textOf } from '../format/json.js';
 import { addForm } from './add-forms.js';
 import { input, row, select, textArea } from './fields.js';
 import { scopeSummary } from './notices.js';
-import { documentReference, FILE_TYPES, NOTE_TYPES, today } from './resources.js';
+import { documentReference, FILE_TYPES, NOTE_TYPES } from './resources.js';
 import { scopeOf } from './tasks.js';
 import { fileSubmission, MAX_FILE_BYTES, noteAttachment } from './upload.js';
 import { dated, newVersions } from './versions.js';
@@ -18,7 +19,7 @@ import { words } from './words.js';
 const MAX_NOTE_CHARACTERS = 50_000;
 
 /** The lower limit catches a year that was typed with two digits. @type {(value?: string) => HTMLElement} */
-const writtenField = (value = '') => input('written', { type: 'date', min: '1900-01-01', max: today(), value });
+const writtenField = (value = '') => input('written', { ...PAST_DATE, value });
 
 /** @type {(view: View, patient: Entry) => Form} */
 export const noteForm = (_, patient) => addForm('note', patient, (values, context) => documentReference(values, context, noteAttachment(values.text)), {

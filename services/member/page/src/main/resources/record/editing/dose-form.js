@@ -1,5 +1,6 @@
 // The form that changes the dose of a medication.
 
+import { PLANNED_DATE } from '../dialog/plausible-dates.js';
 import { el } from '../element.js';
 import { quiet } from '../parts.js';
 import { formatConcept, formatUnit } from '../format/datatypes.js';
@@ -45,7 +46,7 @@ function dosageFields(instruction, initial, { kept, timing = '' }) {
     const value = initial[name];
     return select(name, ['', ...value === KEEP ? [KEEP] : [], ...Object.keys(offered)], { value, required: name !== 'route' }, value === KEEP ? { [KEEP]: describe() } : {});
   }
-  const date = (/** @type {'start' | 'end'} */ name) => input(name, { type: 'date', min: today(), max: '9999-12-31', value: initial[name] });
+  const date = (/** @type {'start' | 'end'} */ name) => input(name, { ...PLANNED_DATE, min: today(), value: initial[name] });
   return [
     row(decimal('dose', { required: true, value: initial.dose }), list('unit', DOSE_UNITS, () => formatUnit(plainDose(instruction)))),
     row(list('frequency', FREQUENCIES, () => timing), list('route', ROUTES, () => formatConcept(instruction.route))),

@@ -1,5 +1,6 @@
 // The forms that enter a result, correct one, and mark one as entered in error.
 
+import { PAST_DATE } from '../dialog/plausible-dates.js';
 import { el } from '../element.js';
 import { entryName, instantOf } from '../entries.js';
 import { quiet } from '../parts.js';
@@ -36,7 +37,7 @@ const rangeRow = ({ low = '', high = '' }) => row(input('low', { value: low }), 
 
 /** @type {(initial: Values, required: boolean) => HTMLElement} */
 const timeRow = ({ day, time }, required) => row(
-  input('day', { type: 'date', min: '1900-01-01', max: '9999-12-31', value: day, required }), input('time', { type: 'time', value: time }));
+  input('day', { ...PAST_DATE, value: day, required }), input('time', { type: 'time', value: time }));
 
 /** @type {(values: Values) => Errors} */
 const checkTime = (values) => ({ day: (!values.day && words.errors.required) || (startOf(collectionTime(values)) > Date.now() && words.errors.future) });

@@ -1,12 +1,12 @@
 // The forms that confirm or end an allergy, stop a medication and resolve a problem.
 
+import { PAST_DATE } from '../dialog/plausible-dates.js';
 import { el } from '../element.js';
 import { quiet } from '../parts.js';
 import { hasPastEnd, stoppedNow } from './dose.js';
 import { checkbox, input, radios } from './fields.js';
 import { contextOf } from './forms.js';
 import { notice, scopeSummary } from './notices.js';
-import { today } from './resources.js';
 import { scopeOf } from './tasks.js';
 import { confirmed, ended, hasAbatement, newVersions, resolutionOf, stopped } from './versions.js';
 import { words } from './words.js';
@@ -61,5 +61,5 @@ export const stopForm = (entry, view) => statusForm('stop', stop, entry, view, [
 /** @type {(entry: Entry, view: View) => Promise<Form>} */
 export async function resolveForm(entry, view) {
   const min = String(entry.resource.onsetDateTime ?? '').slice(0, 10);
-  return statusForm('resolve', await resolutionOf(entry, view), entry, view, [!hasAbatement(entry.resource) && input('abatement', { type: 'date', min, max: today() })]);
+  return statusForm('resolve', await resolutionOf(entry, view), entry, view, [!hasAbatement(entry.resource) && input('abatement', { ...PAST_DATE, min })]);
 }

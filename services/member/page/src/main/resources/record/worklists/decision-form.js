@@ -1,6 +1,7 @@
 // The forms in which a payer decides a claim, corrects its decision, or upholds its decision after an appeal.
 
 import { changeDialog, submission } from '../change.js';
+import { MONEY_DATE } from '../dialog/plausible-dates.js';
 import { today } from '../editing/resources.js';
 import { el } from '../element.js';
 import { button, quiet } from '../parts.js';
@@ -158,7 +159,7 @@ export function openDecisionForm(claim) {
     heading(claim), replacedDecisions(task).length > 0 && quiet(words.changeHint), reversalNotice(task),
     lines.length > 1 && el('div', { class: 'line-actions' }, button(words.payAll, forAll('paid')), button(words.denyAll, forAll('denied'))),
     lines.map((line) => line.element), total,
-    el('div', { class: 'field-row' }, input(words.checkNumber, { name: 'check' }), input(words.paymentDate, { name: 'date', type: 'date', value: today(), max: '9999-12-31', required: true })),
+    el('div', { class: 'field-row' }, input(words.checkNumber, { name: 'check' }), input(words.paymentDate, { name: 'date', ...MONEY_DATE, value: today(), required: true })),
     el('label', { class: 'choice' }, el('input', { name: 'paysPatient', type: 'checkbox', checked: task.decisions.some((each) => each.paysPatient) }), ' ', words.paysPatient),
     noteField());
   let isScheduled = false;

@@ -5,7 +5,7 @@ import { button, link, quiet } from '../parts.js';
 import { mayCorrect } from '../permissions.js';
 import { formatInstant } from '../format/time.js';
 import { confirmDiscard, messageReason, MESSAGES_PATH, messageTitle, messageWarnings, openMessage } from './message-dialog.js';
-import { filtered, linkCursor, PagedList, problemNotice, withCursor } from './paged-list.js';
+import { filtered, linkCursor, PagedList, problemNotice, withCursor, writeProblemNotice } from './paged-list.js';
 import { words } from './words.js';
 
 /** @typedef {import('./page.js').Context} Context */
@@ -50,7 +50,7 @@ function item(message, context, refresh) {
   const mayWrite = mayCorrect(context.claims);
   const mayChange = mayWrite && message.state !== 'delivered';
   const changeLabel = message.assignable ? words.assignOrCorrect : words.correctAndResend;
-  const review = () => context.server.send(`${MESSAGES_PATH}/${message.id}/review`, { method: 'POST' }).then(refresh);
+  const review = () => context.server.send(`${MESSAGES_PATH}/${message.id}/review`, { method: 'POST' }).then(refresh, writeProblemNotice);
   return el('li', {}, el('h2', {}, messageTitle(message), ' ', el('span', { class: `label ${message.state}` }, words.messageStates[message.state])),
     el('small', {}, [words.received(formatInstant(message.received)), message.format, ...patientIdentifiers(message)].join(' · ')),
     messageReason(message), messageWarnings(message),

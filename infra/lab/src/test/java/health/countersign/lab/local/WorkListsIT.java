@@ -133,19 +133,7 @@ class WorkListsIT {
 
     @Test
     void clerkReviewsAWarningThatTheChartAlsoShows() throws Exception {
-        call(gateways.api(HOSPITAL).resolve("/v1/messages?format=cda"), HOSPITAL, "POST", """
-                <ClinicalDocument xmlns="urn:hl7-org:v3">
-                <id root="2.999.2" extension="NARRATIVE"/><code code="34133-9" codeSystem="2.16.840.1.113883.6.1"/>
-                <effectiveTime value="20260309083000+0000"/>
-                <recordTarget><patientRole><id root="2.999.1" extension="4720"/><patient>
-                <name><given>Nora</given><family>Quist</family></name><birthTime value="19700405"/>
-                </patient></patientRole></recordTarget>
-                <component><structuredBody><component><section>
-                <code code="11369-6" codeSystem="2.16.840.1.113883.6.1"/><title>Immunizations</title>
-                <text>Tetanus booster in 2024.</text>
-                </section></component></structuredBody></component></ClinicalDocument>
-                """);
-        eventually(() -> messages("list", "--attention").is(ExitCode.OK, "NARRATIVE", "attention: "));
+        importNarrative("NARRATIVE");
         assertThat(service(HOSPITAL, "GET", "/v1/cards/" + card("4720"), "")).contains("entry-not-stored");
 
         open(HOSPITAL, "warnings");
@@ -158,6 +146,43 @@ class WorkListsIT {
         assertThat(item).hasCount(0);
         assertThat(service(HOSPITAL, "GET", "/v1/gateway/messages?state=delivered", ""))
                 .contains("\"reviewed\"");
+    }
+
+    @Test
+    void warningIsReviewedOnce() throws Exception {
+        importNarrative("TWICE");
+        open(HOSPITAL, "warnings");
+        Locator item = page.locator(".worklists li:has-text('TWICE')");
+        try (Page late = chromium.page(Chromium.WIDE)) {
+            late.navigate(page.url().replaceFirst("#.*", "") + "#token=" + token(HOSPITAL, "late", LocalTokenScopes.ALL));
+            Locator lateItem = late.locator(".worklists li:has-text('TWICE')");
+            assertThat(lateItem).isVisible();
+            loseNextResponse();
+            item.getByText("Mark as reviewed").click();
+            assertThat(item).containsText("The service did not confirm the request");
+            checkAccessibility("warning-unconfirmed");
+            for (Locator each : List.of(item, lateItem)) {
+                each.getByText("Mark as reviewed").click();
+                assertThat(each).containsText("The message has already been reviewed.");
+            }
+        }
+    }
+
+    /** Imports a document whose only section has no entries, which needs attention. */
+    private static void importNarrative(String id) throws Exception {
+        call(gateways.api(HOSPITAL).resolve("/v1/messages?format=cda"), HOSPITAL, "POST", """
+                <ClinicalDocument xmlns="urn:hl7-org:v3">
+                <id root="2.999.2" extension="%s"/><code code="34133-9" codeSystem="2.16.840.1.113883.6.1"/>
+                <effectiveTime value="20260309083000+0000"/>
+                <recordTarget><patientRole><id root="2.999.1" extension="4720"/><patient>
+                <name><given>Nora</given><family>Quist</family></name><birthTime value="19700405"/>
+                </patient></patientRole></recordTarget>
+                <component><structuredBody><component><section>
+                <code code="11369-6" codeSystem="2.16.840.1.113883.6.1"/><title>Immunizations</title>
+                <text>Tetanus booster in 2024.</text>
+                </section></component></structuredBody></component></ClinicalDocument>
+                """.formatted(id));
+        eventually(() -> messages("list", "--attention").is(ExitCode.OK, id, "attention: "));
     }
 
     @Test
@@ -352,13 +377,7 @@ class WorkListsIT {
         page = null;
         open(organization, list);
         fill.run();
-        page.route(
-                url -> url.matches(".*/(resend|review|changes|assign\\?.*|messages/\\w+)"),
-                route -> {
-                    route.fetch();
-                    route.abort();
-                },
-                new Page.RouteOptions().setTimes(1));
+        loseNextResponse();
         page.locator("dialog button:has-text('" + button + "')").click();
         assertThat(page.locator("dialog")).containsText(Pattern.compile("did not confirm|It is not known whether"));
         for (Page each : List.of(page, late)) {
@@ -370,6 +389,16 @@ class WorkListsIT {
         }
         closePage();
         page = late;
+    }
+
+    private void loseNextResponse() {
+        page.route(
+                url -> url.matches(".*/(resend|review|changes|assign\\?.*|messages/\\w+)"),
+                route -> {
+                    route.fetch();
+                    route.abort();
+                },
+                new Page.RouteOptions().setTimes(1));
     }
 
     private void checkAccessibility(String view) throws IOException {

@@ -150,16 +150,6 @@ class FormConflictPageIT extends FormPageTestBase {
         assertThat(form(target)).isVisible();
     }
 
-    private void loseNextResponse(String address) {
-        page.route(
-                address,
-                route -> {
-                    route.fetch();
-                    route.abort();
-                },
-                new Page.RouteOptions().setTimes(1));
-    }
-
     /** The allergy lets the service check medications without a notice. */
     private void prepareRecord(Form form) {
         write(HOST, allergy("Penicillin"));

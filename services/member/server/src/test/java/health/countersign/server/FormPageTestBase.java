@@ -133,6 +133,16 @@ abstract class FormPageTestBase extends MemberApiTestBase {
                  referenceRange: [{low: {value: 70, unit: 'mg/dL'}, high: {value: 99, unit: 'mg/dL'}}]}""", id, time);
     }
 
+    void loseNextResponse(String address) {
+        page.route(
+                address,
+                route -> {
+                    route.fetch();
+                    route.abort();
+                },
+                new Page.RouteOptions().setTimes(1));
+    }
+
     int committedChanges() {
         return history(HOST, card).getJsonArray("changes").size();
     }
