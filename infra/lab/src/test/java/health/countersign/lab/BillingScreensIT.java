@@ -1,9 +1,9 @@
 package health.countersign.lab;
 
-import static health.countersign.processes.Eventually.until;
-import static health.countersign.platform.http.JsonTemplates.objects;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static health.countersign.platform.http.JsonTemplates.objects;
 import static health.countersign.processes.Eventually.eventually;
+import static health.countersign.processes.Eventually.until;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.microsoft.playwright.Locator;
@@ -172,7 +172,8 @@ class BillingScreensIT extends BillingFormTestBase {
                 .forEach((value, message) -> {
                     date.fill(value);
                     submitForm();
-                    assertThat(date.evaluate("control => control.validationMessage")).isEqualTo(message);
+                    assertThat(date.evaluate("control => control.validationMessage"))
+                            .isEqualTo(message);
                 });
     }
 
@@ -191,7 +192,8 @@ class BillingScreensIT extends BillingFormTestBase {
             submitForm();
             page.locator("dialog .alarm").waitFor();
             checkBothWidths("lost", language);
-            until(() -> !objects(get(INSURER, "/v1/cards/" + card + "/accounts").json(), "/accounts/0/claims/0/sources").isEmpty());
+            until(() -> !objects(get(INSURER, "/v1/cards/" + card + "/accounts").json(), "/accounts/0/claims/0/sources")
+                    .isEmpty());
             page = late;
             submitForm();
             page.locator("dialog :is(.alarm, .change-review .notice)").first().waitFor();
@@ -212,16 +214,16 @@ class BillingScreensIT extends BillingFormTestBase {
     }
 
     private void checkBothWidths(String name, String language) throws IOException {
-            for (int width : List.of(Chromium.NARROW, Chromium.WIDE)) {
-                page.setViewportSize(width, width == Chromium.NARROW ? 1700 : 1100);
-                page.screenshot(new Page.ScreenshotOptions()
-                        .setPath(Path.of(
-                                "target", "screenshots", "billing-%s-%s-%d.png".formatted(name, language, width))));
-                assertThat(Chromium.a11yViolations(page)).as(name).isEmpty();
-                assertThat(page.evaluate("document.documentElement.scrollWidth"))
-                        .as(name)
-                        .isEqualTo(width);
-            }
+        for (int width : List.of(Chromium.NARROW, Chromium.WIDE)) {
+            page.setViewportSize(width, width == Chromium.NARROW ? 1700 : 1100);
+            page.screenshot(new Page.ScreenshotOptions()
+                    .setPath(
+                            Path.of("target", "screenshots", "billing-%s-%s-%d.png".formatted(name, language, width))));
+            assertThat(Chromium.a11yViolations(page)).as(name).isEmpty();
+            assertThat(page.evaluate("document.documentElement.scrollWidth"))
+                    .as(name)
+                    .isEqualTo(width);
+        }
     }
 
     /** Checks a screen in German and then in English, and saves a screenshot at each width. */

@@ -109,7 +109,7 @@ const en = {
 
 /** @type {typeof en} */
 const de = {
-  filters: { undecided: 'Alle wartenden Rechnungen', unanswered: 'Ohne Entscheidung', appealed: 'Mit Widerspruch', all: 'Alle Rechnungen, auch entschiedene' },
+  filters: { undecided: 'Alle wartenden Rechnungen', unanswered: 'Ohne Entscheidung', appealed: 'Mit Widerspruch', all: 'Alle, auch entschiedene' },
   queueStates: { submitted: 'Neu', reversed: 'Entscheidung zurückgenommen', appealed: 'Widerspruch', rest: 'Teilweise entschieden' },
   noClaims: 'Keine Rechnung wartet auf eine Entscheidung.',
   payerUncertain: 'Möglicherweise für einen anderen Kostenträger',

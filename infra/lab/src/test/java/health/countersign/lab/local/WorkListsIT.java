@@ -154,7 +154,8 @@ class WorkListsIT {
         open(HOSPITAL, "warnings");
         Locator item = page.locator(".worklists li:has-text('TWICE')");
         try (Page late = chromium.page(Chromium.WIDE)) {
-            late.navigate(page.url().replaceFirst("#.*", "") + "#token=" + token(HOSPITAL, "late", LocalTokenScopes.ALL));
+            late.navigate(
+                    page.url().replaceFirst("#.*", "") + "#token=" + token(HOSPITAL, "late", LocalTokenScopes.ALL));
             Locator lateItem = late.locator(".worklists li:has-text('TWICE')");
             assertThat(lateItem).isVisible();
             loseNextResponse();

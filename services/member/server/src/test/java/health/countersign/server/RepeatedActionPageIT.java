@@ -1,10 +1,16 @@
 package health.countersign.server;
 
-import health.countersign.server.page.RecordPageDriver;
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static health.countersign.platform.http.JsonTemplates.json;
+import static health.countersign.processes.Eventually.await;
+import static health.countersign.processes.Eventually.until;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.microsoft.playwright.Page;
 import health.countersign.platform.http.Chromium;
 import health.countersign.platform.operations.WallClock;
 import health.countersign.processes.LongRunning;
+import health.countersign.server.page.RecordPageDriver;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -13,11 +19,6 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
-import static health.countersign.platform.http.JsonTemplates.json;
-import static health.countersign.processes.Eventually.await;
-import static health.countersign.processes.Eventually.until;
-import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Tests in a real browser that the actions outside the clinical forms cope with a second user and a lost response. Also
@@ -57,10 +58,11 @@ class RepeatedActionPageIT extends FormPageTestBase {
 
     @Test
     void decisionOnADuplicateIsStoredOnce() throws IOException {
-        JsonObject person =
-                json("{resourceType: 'Patient', name: [{family: 'Solberg', given: ['Ingrid']}], birthDate: '1961-04-09'}");
+        JsonObject person = json(
+                "{resourceType: 'Patient', name: [{family: 'Solberg', given: ['Ingrid']}], birthDate: '1961-04-09'}");
         committed(HOST, submit(HOST, "/v1/cards", person.put("id", "first")));
-        card = committed(HOST, submit(HOST, "/v1/cards", person.put("id", "second"))).getString("card");
+        card = committed(HOST, submit(HOST, "/v1/cards", person.put("id", "second")))
+                .getString("card");
         int before = committedChanges();
         try (Page late = chromium.page(Chromium.WIDE)) {
             for (Page each : List.of(late, page)) {
@@ -83,8 +85,8 @@ class RepeatedActionPageIT extends FormPageTestBase {
 
     @Test
     void importNoticeIsDismissedByTwoUsers() throws IOException {
-        JsonObject invalid =
-                json("{resourceType: 'Flag', status: 7, code: {text: 'DNR'}, subject: ?}", reference("Patient/" + patient));
+        JsonObject invalid = json(
+                "{resourceType: 'Flag', status: 7, code: {text: 'DNR'}, subject: ?}", reference("Patient/" + patient));
         expect(200, await(request(HOST, HttpMethod.POST, "/fhir").sendJsonObject(bundle("batch", entry(invalid)))));
         try (Page late = chromium.page(Chromium.WIDE)) {
             for (Page each : List.of(late, page)) {
@@ -130,7 +132,9 @@ class RepeatedActionPageIT extends FormPageTestBase {
 
     @Test
     void pastEventsRefuseTheFutureButPlansDoNot() {
-        String future = LocalDate.ofInstant(WallClock.system().instant(), ZoneOffset.UTC).plusDays(3).toString();
+        String future = LocalDate.ofInstant(WallClock.system().instant(), ZoneOffset.UTC)
+                .plusDays(3)
+                .toString();
         assertRefused("summary", "Add problem; name=Asthma; verification=confirmed; onset=" + future);
         assertRefused("results", "Add result; name=Sodium; value=140; unit=mmol/L; day=" + future);
         assertRefused("documents", "Upload file; file=letter.txt; title=Letter; written=" + future);
