@@ -293,6 +293,7 @@ class StatusMessagesPageIT extends MemberApiTestBase {
         editConsentAsStaff("status", "inactive");
         click("Yes, end it");
         assertThat(dialog()).containsText("The record has changed since you saw it");
+        assertThat(page.locator(".change-review")).containsText("Exclusion of Clinic ended");
         confirm("Yes, end it");
         assertThat(countConsentChanges()).isEqualTo(3);
         assertThat(record.section("Sharing", "Sharing restrictions")).containsText("No organization is excluded.");
