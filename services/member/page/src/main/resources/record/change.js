@@ -154,6 +154,9 @@ function notSaved(problem, isUnknown) {
   return alarm(el('p', {}, isUnknown ? editingWords.unknownOutcome : editingWords.notSaved), cause);
 }
 
+/** Describes a failed write that has no form of its own, and that is safe to repeat. */
+export const writeFailure = (problem) => notSaved(problem, isUncertain(problem));
+
 /** Returns the trimmed values of a form by name, or null after it has pointed out an invalid one. */
 function validValues(form, check) {
   const texts = [...new FormData(form)].filter(([, value]) => typeof value === 'string');
