@@ -169,7 +169,7 @@ class BillingConflictsIT extends BillingFormTestBase {
         assertThat(page.locator("dialog .alarm")).containsText("has already assigned this line");
         click("Show the whole check");
         repeatAfterLostResponse("Undo assignment", "The assignment was undone.");
-        click("Assign");
+        page.locator("dialog").locator(button("Assign")).click();
         page.getByLabel("Note").fill("Account 4100");
         repeatAfterLostResponse("Record as posted elsewhere", "The amount was assigned.");
 

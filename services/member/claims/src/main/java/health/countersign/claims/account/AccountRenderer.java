@@ -1,6 +1,5 @@
 package health.countersign.claims.account;
 
-import health.countersign.claims.patient.ProviderNameReader;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.DecimalNode;
@@ -18,6 +17,7 @@ import health.countersign.accounts.claim.Settlement;
 import health.countersign.claims.authorization.AuthorizationFlags;
 import health.countersign.claims.patient.AccountSourceRenderer;
 import health.countersign.claims.patient.PatientClaims;
+import health.countersign.claims.patient.ProviderNameReader;
 import health.countersign.store.entry.CurrentResourceVersion;
 import java.math.BigDecimal;
 import java.util.HashMap;
@@ -33,7 +33,10 @@ import java.util.stream.Stream;
  * @param isUncertain tests whether the amounts of a claim could be wrong
  */
 record AccountRenderer(
-        PatientClaims claims, BiPredicate<JsonNode, ClaimSummary> isUncertain, AuthorizationFlags flags, ProviderNameReader providers) {
+        PatientClaims claims,
+        BiPredicate<JsonNode, ClaimSummary> isUncertain,
+        AuthorizationFlags flags,
+        ProviderNameReader providers) {
     /** Returns the accounts with their claims, debtors and postings. Each is rendered only when it is consumed. */
     Stream<ObjectNode> accounts() {
         Map<String, JsonNode> resources = new HashMap<>();
@@ -46,9 +49,7 @@ record AccountRenderer(
         ObjectNode node = JsonNodeFactory.instance
                 .objectNode()
                 .put("id", account.id())
-                .put(
-                        "provider",
-                        providers.of(claims.entry(first), first))
+                .put("provider", providers.of(claims.entry(first), first))
                 .put("currency", account.currency())
                 .put(
                         "incomplete",

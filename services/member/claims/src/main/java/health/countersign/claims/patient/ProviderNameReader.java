@@ -1,17 +1,17 @@
 package health.countersign.claims.patient;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import health.countersign.domain.CardId;
 import health.countersign.domain.Epoch;
+import health.countersign.domain.Organization;
+import health.countersign.fhir.value.FhirReference;
+import health.countersign.member.access.PatientNameReader;
+import health.countersign.member.access.ResourceAccessPolicy;
 import health.countersign.member.card.RestrictedEntryAccess;
 import health.countersign.member.relationship.RelationshipResolver;
 import health.countersign.rules.resource.SiteTag;
 import health.countersign.store.engine.SqlSession;
 import health.countersign.store.entry.CurrentResourceVersion;
-import health.countersign.domain.Organization;
-import com.fasterxml.jackson.databind.JsonNode;
-import health.countersign.domain.CardId;
-import health.countersign.fhir.value.FhirReference;
-import health.countersign.member.access.PatientNameReader;
-import health.countersign.member.access.ResourceAccessPolicy;
 import health.countersign.store.entry.ResourceRepository;
 import java.util.Optional;
 

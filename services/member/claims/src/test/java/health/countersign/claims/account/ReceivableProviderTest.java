@@ -1,8 +1,8 @@
 package health.countersign.claims.account;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import health.countersign.claims.patient.ReceivableList;
 import java.util.List;
