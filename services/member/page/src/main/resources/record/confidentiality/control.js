@@ -27,7 +27,7 @@ function describeReaders(level, view) {
   return level === 'N' ? words.shared(readers) : [words.restricted(readers), guardians && words.guardians(guardians), words.claims].filter(Boolean).join(' ');
 }
 
-/** Says who reads the new versions of entries that keep their levels. @type {(levels: Choice[], view: View) => HTMLElement[]} */
+/** Says who reads the new versions of entries that keep their levels. @type {(levels: string[], view: View) => HTMLElement[]} */
 function describeUnchanged(levels, view) {
   const readers = levels.includes('N') ? describeReaders('N', view) : '';
   if (levels.length > 1) return [notice([words.differ, readers && `${words.levels.N}: ${readers}`].filter(Boolean).join(' '))];
