@@ -12,7 +12,7 @@ import { words as emergencyWords } from './emergency-words.js';
 import { findPart } from './find.js';
 import { guardianPatientsPart } from './guardian.js';
 import { button, failure, link } from './parts.js';
-import { hasSiteScope, isGuardian, isPatientOrGuardian, isScopeLimited, isSite } from './permissions.js';
+import { hasSiteScope, isGuardian, isPatientOrGuardian, isScopeLimited, isSite, isThePatient } from './permissions.js';
 import { readRecord } from './record.js';
 import { Problem, Server } from './server.js';
 import { rememberSite, withSiteScopes } from './site-sign-in.js';
@@ -42,7 +42,7 @@ function menuButton() {
 /** Shows who is signed in, with the choice of language and the sign-out button. */
 function account(access) {
   const { name, preferred_username: username, email, sub } = access.claims;
-  const user = [name, username, email, sub].find((each) => typeof each === 'string' && each);
+  const user = [name, username, email, isThePatient(access.claims) && words.patientUser, sub].find((each) => typeof each === 'string' && each);
   const languageButton = ([code, title]) => button(title, () => { speak(code); location.reload(); }, { lang: code });
   return [
     user && el('p', { class: 'user', title: user }, el('small', {}, words.signedInAs), ' ', user),
@@ -206,7 +206,7 @@ class Page {
   }
 
   /** The card of a Patient as FHIR clients know her: her latest version is a change of it. */
-  async cardOf(patient, server) {
+  async cardOf(patient, server = this.server) {
     const { meta } = await server.ask(`/fhir/Patient/${encodeURIComponent(patient)}`);
     return (await server.ask(`/v1/proposals/${meta.versionId}`)).card;
   }

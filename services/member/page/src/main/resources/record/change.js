@@ -3,7 +3,9 @@
 import { isAuthorizationEntry } from './authorization/pas.js';
 import { withLevelOf } from './consent-terms.js';
 import { ChangeReview, ignoreSecondClick } from './dialog/change-review.js';
+import { birthAttribute } from './dialog/plausible-dates.js';
 import { noteOwnChange } from './dialog/seen-record.js';
+import { newRestriction, withNames } from './dialog/service-messages.js';
 import { confirmDiscard } from './dialog/unsaved-input.js';
 import { SignatureList } from './editing/signatures.js';
 import { words as editingWords } from './editing/words.js';
@@ -23,7 +25,7 @@ import { words } from './words.js';
 /**
  * The warnings that the service returned for submitted changes, such as the limits of a label.
  *
- * @type {Map<string, {message: string}[]>}
+ * @type {Map<string, import('./dialog/service-messages.js').Warning[]>}
  */
 const warningsByChange = new Map();
 
@@ -114,7 +116,7 @@ export async function follow(place, view, change, { onPending = () => {}, untilD
   const signatures = new SignatureList(view, change);
   const status = el('p', { role: 'status' }, words.saving);
   const warnings = warningsByChange.get(change) ?? [];
-  const notices = warnings.map(({ message }) => el('p', { class: 'notice warning', lang: 'en' }, message));
+  const notices = await Promise.all(warnings.map(async (warning) => el('p', { class: 'notice warning', lang: 'en' }, await withNames(warning, view))));
   place.replaceChildren(signatures.element, status, quiet(words.countersignatureMeaning), ...notices);
   const decided = signatures.watch(untilDecided);
   // The change has been submitted, so a failure to read its report must not look like a failure to save.
@@ -220,7 +222,9 @@ export function changeDialog(view, { title, fields, prepare, check = () => ({}),
       return outcome !== 'refused';
     } catch (problem) {
       if (!isUncertain(problem)) current = null;
+      const restriction = problem.status === 403 && newRestriction(view, changes.latest);
       if (problem.writes && !changes.confirm(problem.writes)) interrupt();
+      else if (restriction) place.replaceChildren(alarm(el('p', {}, editingWords.notSaved), el('p', {}, restriction)));
       else place.replaceChildren(notSaved(problem, current !== null));
       return false;
     }
@@ -240,7 +244,7 @@ export function changeDialog(view, { title, fields, prepare, check = () => ({}),
   }
 
   const oninput = () => form.querySelectorAll('[name]').forEach((control) => control.setCustomValidity(''));
-  const form = el('form', { class: 'change', onsubmit, oninput }, controls, changes.element, place, el('p', { class: 'buttons' }, review?.backButton, save, close));
+  const form = el('form', { class: 'change', onsubmit, oninput, ...birthAttribute(view.record) }, controls, changes.element, place, el('p', { class: 'buttons' }, review?.backButton, save, close));
   save.addEventListener('click', ignoreSecondClick);
   const box = dialog(title, form);
   box.addEventListener('cancel', (event) => { if (event.target === box && !event.defaultPrevented && !mayClose()) event.preventDefault(); });

@@ -6,7 +6,7 @@ import { terms } from './chart/line-words.js';
 import { labels } from './chart/words.js';
 import { followFindings, rowWarnings } from './clinical-warnings/rows.js';
 import { labelOffer } from './confidentiality/label-button.js';
-import { confidentiality } from './consent-terms.js';
+import { confidentiality, levelOf } from './consent-terms.js';
 import { entryActions, resettleButton, retractButton, separateButton } from './editing/actions.js';
 import { el } from './element.js';
 import { summarize, withoutStamp } from './entries.js';
@@ -33,8 +33,14 @@ export function source(entry, view) {
   ];
 }
 
+/** A line can merge a labeled entry with a copy that is still shared. */
+function levelLabel({ resource, line }) {
+  const label = words.levels[confidentiality(resource)];
+  return label && line?.members.some(({ entry }) => !levelOf(entry)) ? words.partlyRestricted : label;
+}
+
 /** Returns the labels that change the meaning of an entry, such as "ruled out", and its confidentiality. */
-export const labelsOf = (entry, view) => [...view.record.read(entry).labels, words.levels[confidentiality(entry.resource)]].filter(Boolean);
+export const labelsOf = (entry, view) => [...view.record.read(entry).labels, levelLabel(entry)].filter(Boolean);
 
 export const qualifiers = (entry, view) => labelsOf(entry, view).map((text) => [' ', el('span', { class: 'label' }, text)]);
 

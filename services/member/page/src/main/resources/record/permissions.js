@@ -64,6 +64,14 @@ export const isGuardian = (claims) => many(claims.guardian_of).length > 0 || isA
 export const isPatientOrGuardian = (claims) => Boolean(claims.patient) || isGuardian(claims);
 
 /**
+ * Returns whether the user is the patient, and not a guardian or a member of staff with a patient in context.
+ *
+ * @type {(claims: Claims) => boolean}
+ */
+export const isThePatient = (claims) => Boolean(claims.patient) && !isGuardian(claims)
+  && !STAFF.includes(REFERENCE.exec(String(claims.fhirUser || claims.profile))?.[1] ?? '') && !scopes(claims).some((scope) => STAFF_SCOPE.test(scope));
+
+/**
  * Returns whether the token reads only some resource types or categories. A token whose scopes the page cannot find is
  * not treated as limited.
  *

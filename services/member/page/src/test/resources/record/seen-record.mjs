@@ -4,8 +4,9 @@ import { test } from 'node:test';
 import { chartOf, recordOf } from './chart-service.mjs';
 import { hasNewWarning } from './clinical-warnings/drafts.js';
 import { consentResource, organizationPermit, withLevel } from './consent-terms.js';
-import { checkDate, checkYear } from './dialog/plausible-dates.js';
+import { checkBirth, checkDate, checkYear } from './dialog/plausible-dates.js';
 import { noteOwnChange, SeenRecord } from './dialog/seen-record.js';
+import { withNames } from './dialog/service-messages.js';
 
 const cardsWith = (resources) => [{
   card: 'a', organization: 'clinic', parties: ['clinic'], flags: [], revision: String(resources.length),
@@ -66,4 +67,16 @@ test('only a planned date may be in the future, and a payment is at most ten yea
   assert.deepEqual(refused('planned'), []);
   assert.deepEqual(refused(undefined), ['2027-01-11', '2037-01-10']);
   assert.deepEqual(refused('money'), ['1927-01-10', '2016-12-31', '2027-01-11', '2037-01-10']);
+});
+
+test('a date is refused only if it is before the pregnancy by every birth date', () => {
+  const refused = (...births) => ['1905-03-04', '1954-06-01T08:00', '1955-03-01', ''].filter((date) => checkBirth(date, births));
+  assert.deepEqual(refused('1955-11-20'), ['1905-03-04', '1954-06-01T08:00']);
+  assert.deepEqual(refused('1955'), ['1905-03-04']);
+  assert.deepEqual([refused('1955-11-20', '1905-01-01'), refused('unknown'), refused()], [[], [], []]);
+});
+
+test('a warning names its organizations, and keeps the id of an entry that is not loaded', async () => {
+  const warning = { message: 'The clinic has it: clinic, b. Shared: Condition/a.1.', organizations: ['clinic', 'b'], resources: ['Condition/a.1'] };
+  assert.equal(await withNames(warning, { consortium: { name: (id) => id.toUpperCase() } }), 'The clinic has it: CLINIC, B. Shared: Condition/a.1.');
 });

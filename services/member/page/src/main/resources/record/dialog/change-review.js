@@ -34,6 +34,9 @@ export class ChangeReview {
     this.#seen = view.record && new SeenRecord({ server: view.server, record: view.record });
   }
 
+  /** The newest known state of the record. */
+  get latest() { return this.#seen?.latest; }
+
   /** Returns the newest known state of the record if it has, or may have, changed in any way since the last call. */
   async update() {
     const result = await this.#seen?.update() ?? 'unchanged';

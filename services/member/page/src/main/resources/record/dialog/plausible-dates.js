@@ -3,6 +3,7 @@
 
 import { localDateTime } from '../editing/resources.js';
 import { words } from '../editing/words.js';
+import { startOf } from '../format/time.js';
 
 const FIRST_YEAR = 1900;
 
@@ -10,6 +11,9 @@ const FIRST_YEAR = 1900;
 const MAX_YEARS_AHEAD = 20;
 
 const MAX_MONEY_YEARS_BACK = 10;
+
+/** A diagnosis, a result or a document can date from the pregnancy. */
+const MAX_MILLIS_BEFORE_BIRTH = 300 * 24 * 60 * 60 * 1000;
 
 /** The attributes of a field for an event that has happened, such as a birth or a result. An unmarked field is treated alike. */
 export const PAST_DATE = { type: 'date', max: '9999-12-31' };
@@ -49,8 +53,28 @@ export function checkDate(date, kind, now) {
     || (kind !== 'planned' && date.slice(0, 10) > localDateTime(today).slice(0, 10) && words.errors.futureDay);
 }
 
+/**
+ * Returns the message for a date that is before each of a patient's birth dates, or false. Linked cards can disagree, and a
+ * partial birth date counts from its first day.
+ *
+ * @type {(date: string, birthDates: string[]) => string | false}
+ */
+export const checkBirth = (date, birthDates) => birthDates.length > 0
+  && birthDates.every((birth) => startOf(date) < startOf(birth) - MAX_MILLIS_BEFORE_BIRTH) && words.errors.beforeBirth;
+
+/**
+ * Returns the attribute that tells the guard the birth dates of a form's patient. A field that corrects the birth date is a
+ * text field, and so is not compared with them.
+ *
+ * @type {(record?: import('../record.js').Record) => Record<string, string>}
+ */
+export const birthAttribute = (record) => ({
+  'data-born': [...record?.entries ?? [], ...record?.unconfirmed ?? []].filter(({ type }) => type === 'Patient').map(({ resource }) => resource?.birthDate).join(' '),
+});
+
 /** @type {(field: HTMLInputElement) => string | false} */
-const errorOf = ({ willValidate, value, defaultValue, dataset }) => willValidate && value !== defaultValue && checkDate(value, dataset.date, Date.now());
+const errorOf = ({ willValidate, value, defaultValue, dataset, form }) => willValidate && value !== defaultValue
+  && (checkDate(value, dataset.date, Date.now()) || checkBirth(value, form?.dataset.born?.match(/\S+/g) ?? []));
 
 /**
  * Stops the submission of a form that has an implausible date. A stored date that the user has not touched is never an error.

@@ -13,6 +13,8 @@ import com.microsoft.playwright.options.FilePayload;
 import health.countersign.platform.http.Chromium;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -150,5 +152,16 @@ abstract class FormPageTestBase extends MemberApiTestBase {
     void checkPage() throws IOException {
         assertThat(Chromium.a11yViolations(page)).isEmpty();
         assertThat(page.evaluate("document.documentElement.scrollWidth")).isEqualTo(page.viewportSize().width);
+    }
+
+    /** Checks the page and takes a screenshot at both widths. */
+    void checkBothWidths(String name) throws IOException {
+        Object language = page.evaluate("document.documentElement.lang");
+        for (int width : List.of(Chromium.NARROW, Chromium.WIDE)) {
+            page.setViewportSize(width, 900);
+            page.screenshot(new Page.ScreenshotOptions()
+                    .setPath(Path.of("target", "screenshots", "%s-%s-%d.png".formatted(name, language, width))));
+            checkPage();
+        }
     }
 }

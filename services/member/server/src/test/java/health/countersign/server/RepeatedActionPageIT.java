@@ -14,7 +14,6 @@ import health.countersign.server.page.RecordPageDriver;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.List;
@@ -47,7 +46,7 @@ class RepeatedActionPageIT extends FormPageTestBase {
             submit(page);
             assertThat(form(page)).containsText(UNKNOWN);
             until(() -> committedChanges() > before);
-            checkPage();
+            checkBothWidths("resubmit-lost");
             save(page);
 
             submit(late);
@@ -73,7 +72,7 @@ class RepeatedActionPageIT extends FormPageTestBase {
             loseNextResponse("**/possible-duplicates/decisions");
             perform(page, "Same person");
             assertThat(page.locator(".pair")).containsText(UNKNOWN);
-            checkPage();
+            checkBothWidths("pair-lost");
             until(() -> committedChanges() > before);
             for (Page each : List.of(page, late)) {
                 perform(each, "Same person");
@@ -81,6 +80,65 @@ class RepeatedActionPageIT extends FormPageTestBase {
             }
         }
         assertThat(committedChanges()).isEqualTo(before + 1);
+    }
+
+    @Test
+    void recordsAreLinkedOnceFromTheSearch() throws IOException {
+        JsonObject person = json(
+                "{resourceType: 'Patient', name: [{family: 'Okonkwo', given: ['Ada']}], birthDate: '1958-06-17'}");
+        String first = committed(HOST, submit(HOST, "/v1/cards", person.put("id", "one")))
+                .getString("card");
+        card = committed(HOST, submit(HOST, "/v1/cards", person.put("id", "two")))
+                .getString("card");
+        int before = committedChanges();
+        try (Page late = chromium.page(Chromium.WIDE)) {
+            for (Page each : List.of(late, page)) {
+                show(each, HOST, "");
+                new RecordPageDriver(each).search("Okonkwo");
+                each.getByText("Link duplicate records").click();
+                each.locator("details .choice input").first().check();
+                each.locator("details .choice input").last().check();
+            }
+            loseNextResponse("**/possible-duplicates/decisions");
+            perform(page, "Link records");
+            assertThat(page.locator("main")).containsText(UNKNOWN);
+            checkBothWidths("link-lost");
+            until(() -> committedChanges() > before);
+            until(() -> history(HOST, first).getJsonArray("changes").size() > 1);
+            until(() -> read(HOST, "/v1/cards/" + card).encode().contains(first));
+            for (Page each : List.of(page, late)) {
+                perform(each, "Link records");
+                assertThat(each.locator("main")).containsText("1 patient found");
+            }
+        }
+        assertThat(committedChanges()).isEqualTo(before + 1);
+        assertThat(read(HOST, "/v1/cards/" + card).getJsonArray("joined")).contains(first);
+    }
+
+    @Test
+    void registrationShowsAColleaguesPatientAndReportsALostDecision() throws IOException {
+        JsonObject person = json(
+                "{resourceType: 'Patient', name: [{family: 'Brandvold', given: ['Liv']}], birthDate: '1947-12-01'}");
+        committed(HOST, submit(HOST, "/v1/cards", person.put("id", "known")));
+        show(page, HOST, "");
+        perform(page, "Register a patient; family=Brandvold; given=Liv; birthDate=1947-12-01");
+        submit(page);
+        page.getByLabel("Another person").check();
+        committed(HOST, submit(HOST, "/v1/cards", person.put("id", "meanwhile")));
+
+        submit(page);
+
+        assertThat(form(page).locator(".candidate")).hasCount(2);
+        page.getByLabel("Another person").check();
+        loseNextResponse("**/possible-duplicates/decisions");
+        submit(page);
+        assertThat(form(page).locator(".next-step")).isVisible();
+        assertThat(form(page)).containsText("could not be confirmed");
+        assertThat(form(page)).containsText(UNKNOWN);
+        assertThat(form(page)).containsText("Recorded as a different person");
+        checkBothWidths("registration-lost");
+        assertThat(read(HOST, "/fhir/Patient?_summary=count&family=Brandvold").getInteger("total"))
+                .isEqualTo(3);
     }
 
     @Test
@@ -96,7 +154,7 @@ class RepeatedActionPageIT extends FormPageTestBase {
             loseNextResponse("**/dismissal");
             perform(page, "Dismiss notice");
             assertThat(page.locator("dialog")).containsText(UNKNOWN);
-            checkPage();
+            checkBothWidths("dismiss-lost");
             for (Page each : List.of(page, late)) {
                 perform(each, "Dismiss notice");
                 assertThat(each.locator("dialog[open], .import-gaps")).hasCount(0);
@@ -119,7 +177,7 @@ class RepeatedActionPageIT extends FormPageTestBase {
             loseNextResponse("**/v1/proposals/*");
             perform(page, "Withdraw");
             assertThat(page.locator("main")).containsText(UNKNOWN);
-            checkPage();
+            checkBothWidths("withdraw-lost");
             for (Page each : List.of(page, late)) {
                 perform(each, "Withdraw");
                 assertThat(each.locator("main")).containsText("Withdrawn.");
@@ -223,14 +281,5 @@ class RepeatedActionPageIT extends FormPageTestBase {
     private void openInGerman(String tab) {
         page.addInitScript("Object.defineProperty(navigator, 'language', {value: 'de'})");
         openTab(page, HOST, tab);
-    }
-
-    private void checkBothWidths(String name) throws IOException {
-        for (int width : List.of(Chromium.NARROW, Chromium.WIDE)) {
-            page.setViewportSize(width, 900);
-            page.screenshot(new Page.ScreenshotOptions()
-                    .setPath(Path.of("target", "screenshots", "%s-de-%d.png".formatted(name, width))));
-            checkPage();
-        }
     }
 }
