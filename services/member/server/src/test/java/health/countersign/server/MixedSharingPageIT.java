@@ -44,8 +44,8 @@ class MixedSharingPageIT extends FormPageTestBase {
         save(page);
 
         eventually(() -> assertThat(history(HOST, card).encode()).contains("Overdose"));
-        eventually(() ->
-                assertThat(section(HOSPITAL_B, card, "medical").encode()).contains("\"status\":\"stopped\""));
+        eventually(
+                () -> assertThat(section(HOSPITAL_B, card, "medical").encode()).contains("\"status\":\"stopped\""));
         assertThat(history(HOSPITAL_B, card).encode()).doesNotContain("Overdose");
         assertThat(confirmation).contains("showing it: Clinic, Hospital B", "“Warfarin” (Hospital B)");
     }

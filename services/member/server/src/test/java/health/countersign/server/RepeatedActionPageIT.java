@@ -84,8 +84,8 @@ class RepeatedActionPageIT extends FormPageTestBase {
 
     @Test
     void recordsAreLinkedOnceFromTheSearch() throws IOException {
-        JsonObject person = json(
-                "{resourceType: 'Patient', name: [{family: 'Okonkwo', given: ['Ada']}], birthDate: '1958-06-17'}");
+        JsonObject person =
+                json("{resourceType: 'Patient', name: [{family: 'Okonkwo', given: ['Ada']}], birthDate: '1958-06-17'}");
         String first = committed(HOST, submit(HOST, "/v1/cards", person.put("id", "one")))
                 .getString("card");
         card = committed(HOST, submit(HOST, "/v1/cards", person.put("id", "two")))
