@@ -4,6 +4,7 @@ import health.countersign.domain.CardId;
 import health.countersign.domain.Header;
 import health.countersign.domain.OrganizationId;
 import health.countersign.domain.Section;
+import health.countersign.fhir.value.ConfidentialityCodes;
 import health.countersign.member.identity.LocalMember;
 import health.countersign.platform.http.ProblemException;
 import health.countersign.platform.http.Problems;
@@ -71,14 +72,15 @@ public record PeerDisclosurePolicy(LocalMember self, SqlSession session, Instant
         return !header.author().equals(self.id()) && isLocked(header.card());
     }
 
-    /** Returns whether a version of an entry is restricted, or the entry's current version is. */
+    /** Returns whether a version is restricted, or a label has since restricted or emptied its entry. */
     public boolean isConfidential(Header header, EntryVersion version) {
         // An entry has no current version here if a restricted version that is withheld has replaced it.
         return header.audience().isPresent()
                 || isLabeled(version)
                 || new EntryTable(session)
                         .current(header.card(), Optional.of(version.type()), version.id())
-                        .map(current -> !current.change().equals(version.change()) && isLabeled(current))
+                        .map(current -> !current.change().equals(version.change())
+                                && (isLabeled(current) || isEmptied(current)))
                         .orElse(true);
     }
 
@@ -95,6 +97,11 @@ public record PeerDisclosurePolicy(LocalMember self, SqlSession session, Instant
     /** Works like {@link #mayDisclose(EntryVersion)}, given the header of the change that wrote the version. */
     public boolean mayDisclose(Header header, EntryVersion version) {
         return !isLocked(header) && !isConfidential(header, version);
+    }
+
+    /** A Location cannot have a label, so a label on its only users empties it. */
+    private static boolean isEmptied(EntryVersion version) {
+        return version.type().equals("Location") && ConfidentialityCodes.isEmptied(FhirJsonCodec.read(version.body()));
     }
 
     private boolean isLabeled(EntryVersion version) {
