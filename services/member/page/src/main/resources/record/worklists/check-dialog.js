@@ -196,7 +196,7 @@ class CheckDialog {
   }
 
   /**
-   * Fails if another user has assigned the line anew, because that assignment is not the one to undo.
+   * Fails if another user has reassigned the line, so that the newer assignment is not undone by mistake.
    *
    * @param {string} line
    * @param {Assignment | undefined} shown

@@ -41,7 +41,7 @@ function claims(token) {
 
 export class Access {
   /**
-   * @param provider as `sign-in.json` has it; without a client there is none
+   * @param provider the identity provider from `sign-in.json`. It is ignored if it names no client.
    * @param options `isDisplay` is for a page that people watch without touching it. It is idle only while it is hidden.
    */
   constructor(provider, expired, { isDisplay = false } = {}) {

@@ -18,7 +18,7 @@ public record PatientNameReader(ResourceAccessPolicy access) {
         return preferredAmong(names);
     }
 
-    /** Returns the preferred one of a person's HumanNames as a string, which is empty if there is none. */
+    /** Formats a person's preferred HumanName. Returns an empty string if the person has no name. */
     public String preferredAmong(List<JsonNode> names) {
         return PreferredName.among(names, access.now())
                 .map(name -> name.path("text")
